@@ -169,15 +169,26 @@ final class RunReference {
                     whether braid was signaled too. If not, the job fails, and there is no such pause for the next minute.
                     On a cluster, only that job's member pauses."""),
             new Paragraph("""
+                    Only its owner can read a new log, because it contains the commands. FILE.braid-sums records a checksum of each job's
+                    input, and whether the run has finished. Unless it has, a run without --resume first moves the log, the checksums and
+                    the saved output to FILE.1, FILE.2 and so on. A log in a read-only directory has no checksums, and is replaced."""),
+            new Paragraph("""
                     A run locks its job log, so a second run with the same log exits with status 2 before it reads input or changes a
                     file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only reads the log. If
                     the file system does not support locks, braid warns and continues. GNU parallel ignores the lock."""),
             new Heading("Resuming"),
             new Paragraph("""
-                    Jobs are matched by number, so the input must stay the same, although the command and -j may change. Saved output
-                    is printed in order. What braid verifies depends on the kind of job:"""),
+                    The log alone determines which jobs have finished, and the last entry for each job number counts. The command and -j
+                    may change. Saved output is printed in order, or last if its line has left the input. A skipped job that has failed
+                    makes the exit status 1, unless the runs together have reached the --halt success count. How a job is matched
+                    depends on its kind:"""),
             Definitions.of(
-                    new Definition("one line per job", "a changed line is still skipped, with a warning for the first five such lines"),
+                    new Definition("one line per job", """
+                            by the checksum of its values, wherever it is in the input. Duplicate lines count separately. The index takes
+                            about 40 MB per million jobs"""),
+                    new Definition("a line without a checksum", """
+                            by line number, as in the logs of GNU parallel and earlier versions. If the logged command shows that a
+                            finished line has changed, the run stops there with status 1"""),
                     new Definition("several inputs per job, or --split-words", """
                             the job boundaries come from the log, and you can append inputs. A different grouping is rejected, and so
                             is a log without comments, such as GNU parallel's. If a skipped job's inputs have changed, the run stops
@@ -186,18 +197,24 @@ final class RunReference {
                             if a finished block is missing or has a different checksum, the run stops there with status 1. Failed
                             blocks may change"""),
                     new Definition("blocks from --pipe-part", """
-                            a change to the file size or to a finished block's boundaries is rejected. Contents are not compared. With
+                            a change to the file size or to a finished block is rejected, which requires reading those blocks first. With
                             a negative --block, the logged block size is used""")),
             new Paragraph("""
                     For blocks, a change to --block, -N, -L, --recstart, --recend, --header or --skip-first-line is rejected before
                     any job starts."""),
             new Paragraph("""
-                    GNU parallel's --pipe logs are verified by block size. Logs that record no sizes, such as its --pipe-part logs,
-                    resume with a warning. Such a log is rejected if you use -L, if it has more blocks than the input, or if --block
-                    is negative, in which case the message gives the size to use."""),
+                    GNU parallel's --pipe logs, and --pipe-part logs without checksums, are verified only by block size. Logs that record
+                    no sizes, such as its --pipe-part logs, resume with a warning. Such a log is rejected if you use -L, if it has
+                    more blocks than the input, or if --block is negative, in which case the message gives the size to use."""),
             new Paragraph("""
                     Finish an -X, -m or --pipe-part run with the tool that started it. GNU parallel ignores the comments, and its
-                    block boundaries can differ by one record."""));
+                    block boundaries can differ by one record."""),
+            new Heading("Results directory"),
+            new Paragraph("""
+                    A resumed run adds to its own --results directory. Any other run first moves the jobs' stdout and stderr files to
+                    DIR.1, DIR.2 and so on, or to DIR/.earlier.1 if DIR is the working directory or a mount point, or its parent is
+                    read-only. They are deleted at the end only if the new run has finished a job for each of their inputs, as recorded
+                    in DIR/.braid-sums. Two runs cannot use a directory at the same time."""));
 
     private static final List<Part> OVERWRITING = List.of(
             new Heading("Overwrite protection"),

@@ -34,7 +34,7 @@ public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long la
                 : packed;
         var batch = new Batch(packed, firstInput, first.number(), inputs.getLast().number(), grouping);
         return new Job(
-                number, packed.joined(), arguments, first.columnNames(),
+                number, number, packed.joined(), arguments, first.columnNames(),
                 first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch), arguments.isEmpty());
     }
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * into columns or words, or group it with its neighbors into a {@link Batch}. An instance may therefore be an intermediate value, such as a
  * table row, that never runs by itself. With {@code --pipe} or {@code --pipe-part}, a job represents a block of input instead.
  *
- * @param number the 1-based job number, which starts out as the line number
+ * @param position the 1-based position in the input, which starts out as the line number and determines the order of the output
+ * @param number the job number, which is the same as {@code position} unless a resumed run finds that the lines have moved
  * @param content the text as it was read; combined or grouped inputs are joined with spaces
  * @param arguments one argument per input or column
  * @param columnNames the argument names from the header, if any; trailing arguments may have no name
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *     have been formed, because they count toward the job numbers and input ranges in stored job logs
  */
 public record Job(
-        long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
+        long position, long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
         StandardInput standardInput, Optional<Batch> batch, boolean isEmptyRow) {
 
     private static final int MAX_LENGTH = 200;
@@ -36,7 +37,7 @@ public record Job(
     public Job(
             long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
             StandardInput standardInput) {
-        this(number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty(), false);
+        this(number, number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty(), false);
     }
 
     public Job(long number, Bytes content, Instant readAt) {
@@ -62,17 +63,17 @@ public record Job(
 
     /** Returns a copy with the given arguments. */
     public Job withArguments(List<Bytes> others) {
-        return new Job(number, content, others, columnNames, readAt, problem, standardInput, batch, isEmptyRow);
+        return new Job(position, number, content, others, columnNames, readAt, problem, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a copy that is an {@linkplain #isEmptyRow empty row}. */
     Job asEmptyRow() {
-        return new Job(number, content, arguments, columnNames, readAt, problem, standardInput, batch, true);
+        return new Job(position, number, content, arguments, columnNames, readAt, problem, standardInput, batch, true);
     }
 
     /** Returns a copy that is not skipped, even if all its columns are empty. */
     public Job asRegularRow() {
-        return new Job(number, content, arguments, columnNames, readAt, problem, standardInput, batch, false);
+        return new Job(position, number, content, arguments, columnNames, readAt, problem, standardInput, batch, false);
     }
 
     /** Returns a copy in which the content and every argument are replaced with {@code text}. */
@@ -82,19 +83,29 @@ public record Job(
 
     /** Returns this job without its standard input, which may be large. */
     public Job withoutInput() {
-        return standardInput.size() == 0 ? this : new Job(number, content, arguments, columnNames, readAt, problem, StandardInput.EMPTY);
+        return standardInput.size() == 0 ? this : withInput(StandardInput.EMPTY);
+    }
+
+    /** Returns a copy with the given standard input. */
+    public Job withInput(StandardInput input) {
+        return new Job(position, number, content, arguments, columnNames, readAt, problem, input, batch, isEmptyRow);
+    }
+
+    /** Returns a copy with another job number, but the same position. */
+    public Job withNumber(long newNumber) {
+        return new Job(position, newNumber, content, arguments, columnNames, readAt, problem, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a copy with the given column names and job number. */
     Job withNames(List<Bytes> names, long newNumber) {
-        return new Job(newNumber, content, arguments, names, readAt, problem, standardInput, batch, isEmptyRow);
+        return new Job(newNumber, newNumber, content, arguments, names, readAt, problem, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a copy with the given problem. Returns this job if {@code found} is empty or the job already has a problem. */
     public Job withProblem(String found) {
         return found.isEmpty() || !problem.isEmpty()
                 ? this
-                : new Job(number, content, arguments, columnNames, readAt, found, standardInput, batch, isEmptyRow);
+                : new Job(position, number, content, arguments, columnNames, readAt, found, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a job that has this job's arguments followed by the other job's arguments. */
@@ -116,7 +127,7 @@ public record Job(
 
     /** Returns text like {@code line 57} or {@code lines 3-4}. */
     private String location() {
-        return batch.map(Batch::location).orElseGet(() -> "line " + number);
+        return batch.map(Batch::location).orElseGet(() -> "line " + position);
     }
 
     /** Returns text like {@code line 57 ("example.org")}, short enough for use within a sentence. */

@@ -132,7 +132,7 @@ public enum RunOption {
             .withAliases("--jl")),
     RESUME(Section.FILES, flag("--resume", "run only the jobs that are not in the job log")
             .withDetails("this includes jobs that failed only because the cluster was unavailable or a machine lacked resources. "
-                    + "If a job has several entries, the last one counts")),
+                    + "Lines may be added, removed, changed or reordered")),
     RESUME_FAILED(Section.FILES, flag("--resume-failed", "like --resume, but also rerun the jobs that failed")
             .withAliases("--resumefailed")),
     RESULTS(Section.FILES, option("--results", directory("results"), "also save each job's output in DIR")

@@ -54,20 +54,27 @@ public final class FdFile extends OutputStream {
         if (!file.isRegular()) {
             return file;
         }
-        Path opened = file.opened();
-        try {
-            Files.setPosixFilePermissions(opened, PosixFilePermissions.fromString("rw-------"));
-        } catch (FileSystemException e) {
+        if (!file.tryMakePrivate()) {
             file.close();
-            throw new IOException("its permissions cannot be changed: it belongs to another user", e);
+            throw new IOException("its permissions cannot be changed: it belongs to another user");
         }
-        Files.newOutputStream(opened, StandardOpenOption.TRUNCATE_EXISTING).close();
+        Files.newOutputStream(file.opened(), StandardOpenOption.TRUNCATE_EXISTING).close();
         return file;
     }
 
-    /** Opens a file for appending, creating it if necessary. */
-    public static FdFile append(Bytes name) throws IOException {
-        return open(name, READ_AND_WRITE | APPEND, DEFAULT_MODE);
+    /** Makes the file accessible only to its owner. Returns false if this user is not allowed to do that. */
+    public boolean tryMakePrivate() throws IOException {
+        try {
+            Files.setPosixFilePermissions(opened(), PosixFilePermissions.fromString("rw-------"));
+            return true;
+        } catch (FileSystemException e) {
+            return false;
+        }
+    }
+
+    /** Opens a file for appending. If it has to be created, only this user may read it. */
+    public static FdFile appendPrivate(Bytes name) throws IOException {
+        return open(name, READ_AND_WRITE | APPEND, OWNER_ONLY);
     }
 
     private static FdFile open(Bytes name, int flags, int mode) throws IOException {
@@ -147,6 +154,29 @@ public final class FdFile extends OutputStream {
     public static boolean tryLink(Bytes existing, Bytes name) {
         try (Arena arena = Arena.ofConfined()) {
             return new Libc(arena).link(NativeStrings.of(arena, existing), NativeStrings.of(arena, name)) == 0;
+        }
+    }
+
+    /** Copies a file to a new one that only this user may read. Leaves no partial copy behind. */
+    public static void copy(Bytes from, Bytes to) throws IOException {
+        try (FdInput in = FdInput.open(from); FdFile out = create(to)) {
+            try {
+                in.transferTo(out);
+            } catch (IOException e) {
+                delete(to);
+                throw e;
+            }
+        }
+    }
+
+    /** Renames a file or a directory, like {@code rename(2)}. */
+    public static void move(Bytes from, Bytes to) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            int result = libc.rename(NativeStrings.of(arena, from), NativeStrings.of(arena, to));
+            if (result < 0) {
+                throw new IOException(from + ": " + libc.describe(result));
+            }
         }
     }
 

@@ -86,6 +86,19 @@ public final class FdInput extends InputStream {
         }
     }
 
+    /** Returns up to {@code length} bytes of a regular file, without changing the position for {@link #read}. */
+    public Bytes readAt(long position, int length) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            MemorySegment buffer = arena.allocate(length);
+            int count = libc.readAt(fd, buffer, position);
+            if (count < 0) {
+                throw new IOException(libc.describe(count));
+            }
+            return Bytes.of(buffer.toArray(JAVA_BYTE), 0, count);
+        }
+    }
+
     /** Returns whether this is a regular file rather than a directory, a device or a pipe. */
     public boolean isRegular() {
         return Files.isRegularFile(path());

@@ -52,6 +52,15 @@ public final class FileStatus {
         }
     }
 
+    /** Returns whether a path refers to a regular file. */
+    public static boolean isRegular(Bytes name) {
+        try (FdFile file = FdFile.inspect(name)) {
+            return file.isRegular();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Returns whether a path refers to a non-empty regular file. */
     public static boolean hasContent(Bytes name) {
         try (FdFile file = FdFile.inspect(name)) {

@@ -29,8 +29,13 @@ public record JobFiles(Bytes directory, Pattern paths) {
         return path.startsWith(prefix) && paths.matcher(path.substring(prefix.length())).matches();
     }
 
-    /** Returns whether an argument refers to one of these files, and the file has content. Most arguments need no system call. */
+    /** Like {@link #contains}, but needs no system call for most arguments. It does not recognize links. */
+    public boolean isMatchedBy(Bytes argument) {
+        return paths.matcher(argument.latin1()).find() && contains(argument);
+    }
+
+    /** Returns whether an argument refers to one of these files, and the file has content. */
     public boolean isNamedBy(Bytes argument) {
-        return paths.matcher(argument.latin1()).find() && contains(argument) && FileStatus.hasContent(argument);
+        return isMatchedBy(argument) && FileStatus.hasContent(argument);
     }
 }

@@ -56,7 +56,7 @@ public record BlockNote(long size, String range, String check, String options) {
      * Returns a hash that is always negative. If the block has a checksum, the hash ignores the byte range, so that the user can correct an
      * earlier failed block even if that shifts this block.
      */
-    long fingerprint() {
+    public long fingerprint() {
         long hash = size;
         for (byte b : Bytes.of(check.startsWith(CHECKSUM) ? check : range + check).toArray()) {
             hash = hash * 1_000_003 + b;

@@ -1,34 +1,36 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Job;
-import dev.braid.cli.input.JobSource;
-import dev.braid.cli.input.Separator;
-import dev.braid.cli.input.StreamSource;
 import dev.braid.cli.os.FdFile;
-import dev.braid.cli.os.FdInput;
-import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The jobs that an earlier run completed, according to the last entry for each job in the job log. Not thread-safe. */
+/**
+ * The jobs that an earlier run completed, according to the last entry for each job number in the job log. The {@link ChecksumFile} beside
+ * the log tells which input each job had. Does not change after it has been read.
+ */
 public final class EarlierRun {
 
-    private static final Pattern ENTRY =
-            Pattern.compile("(\\d{1,9})(?:\t[^\t]*){3}\t(?:(\\d{1,18})|[^\t]*)\t[^\t]*\t(-?\\d+)\t(\\d+)\t(.*)", Pattern.DOTALL);
+    private static final Pattern ENTRY = Pattern.compile(
+            "(?:\u00ef\u00bb\u00bf)?(?<number>\\d{1,9})\t[^\t]*\t(?<start>[^\t]*)\t[^\t]*\t(?:(?<size>\\d{1,18})|[^\t]*)\t[^\t]*"
+                    + "\t(?<exit>-?\\d+)\t(?<signal>\\d+)\t(?<command>.*)",
+            Pattern.DOTALL);
 
-    private static final int MAX_WARNINGS = 5;
+    private static final long LOGGED = 1;
+    private static final long FAILED = 2;
 
     private final Failures failures;
-    private final SparseArray logged = new SparseArray();
-    private final SparseArray failed = new SparseArray();
+
+    /** The flags above, and in the upper half a hash of the entry's start time. */
+    private final SparseArray entries = new SparseArray();
+
     private final LoggedBlocks blocks = new LoggedBlocks();
     private final LoggedBatches batches = new LoggedBatches();
-    private final LoggedCommands commands = new LoggedCommands();
-    private int warnings;
+    private final LoggedCommands commands;
+    private SparseArray checksums = new SparseArray();
+    private boolean hasChecksums;
 
     /** Determines whether a resumed run skips or repeats the jobs that failed. */
     public enum Failures {
@@ -36,13 +38,14 @@ public final class EarlierRun {
         REPEAT
     }
 
-    private EarlierRun(Failures failures) {
+    private EarlierRun(Bytes log, Failures failures) {
         this.failures = failures;
+        this.commands = new LoggedCommands(log);
     }
 
     /** Returns an instance with no completed jobs. */
     public static EarlierRun none() {
-        return new EarlierRun(Failures.SKIP);
+        return new EarlierRun(Bytes.of(""), Failures.SKIP);
     }
 
     /**
@@ -51,53 +54,61 @@ public final class EarlierRun {
      * @throws IOException if the file cannot be read or is not a job log; the message says why
      */
     public static EarlierRun read(Bytes log, Failures failures) throws IOException {
-        var run = new EarlierRun(failures);
-        if (!FdFile.exists(log)) {
-            return run;
+        var run = new EarlierRun(log, failures);
+        if (FdFile.exists(log)) {
+            run.readEntries(log);
+            run.readChecksums(ChecksumFile.nameFor(log));
         }
-        JobSource entries = new StreamSource(FdInput.open(log), Separator.NEWLINE);
-        try {
-            Job first = entries.next();
-            if (first != null && !isBeginning(first.content().latin1())) {
+        return run;
+    }
+
+    private void readEntries(Bytes log) throws IOException {
+        Matcher fields = ENTRY.matcher("");
+        var hasStarted = new AtomicBoolean();
+        LogLines.read(log, (line, offset) -> {
+            if (fields.reset(line).matches()) {
+                add(fields, offset);
+            } else if (!hasStarted.get() && !line.isEmpty() && !line.endsWith(JobLog.HEADER)) { // +FILE creates a log without a header
                 throw new IOException("not a job log; expected a header with nine columns (Seq, Host, …)");
             }
-            for (Job entry = first; entry != null; entry = entries.next()) {
-                Matcher fields = ENTRY.matcher(entry.content().latin1());
-                if (fields.matches()) {
-                    run.add(fields);
-                }
-            }
-            return run;
-        } catch (InputException e) {
-            throw new IOException(e.getMessage(), e);
-        } finally {
-            entries.close();
-        }
+            hasStarted.compareAndSet(false, !line.isEmpty());
+        });
     }
 
-    /** Returns whether a job log can start with this line. A log that was created with {@code +FILE} has no header. */
-    private static boolean isBeginning(String line) {
-        return line.equals(JobLog.HEADER) || ENTRY.matcher(line).matches();
-    }
-
-    private void add(Matcher fields) {
-        int number = Integer.parseInt(fields.group(1));
-        long size = fields.group(2) == null ? 0 : Long.parseLong(fields.group(2));
-        Bytes command = new Bytes(fields.group(5));
-        logged.setBit(number);
-        if (fields.group(3).equals("0") && fields.group(4).equals("0")) {
-            failed.clearBit(number);
-        } else {
-            failed.setBit(number);
-        }
+    private void add(Matcher fields, long offset) {
+        int number = Integer.parseInt(fields.group("number"));
+        long size = fields.group("size") == null ? 0 : Long.parseLong(fields.group("size"));
+        Bytes command = new Bytes(fields.group("command"));
+        boolean isSuccess = fields.group("exit").equals("0") && fields.group("signal").equals("0");
+        entries.set(number, ((long) fields.group("start").hashCode() << Integer.SIZE) | LOGGED | (isSuccess ? 0 : FAILED));
         if (isDone(number)) {
             blocks.addDone(number, size, command);
         } else {
             blocks.addRepeated(number, size, command);
         }
         if (!batches.add(number, command, this::isDone)) {
-            commands.add(number, command);
+            commands.add(number, offset + fields.start("command"), command);
         }
+    }
+
+    /** Also keeps the checksums of unfinished jobs, to reserve their numbers, unless the whole file belongs to another log. */
+    private void readChecksums(Bytes file) {
+        ChecksumFile.read(file, line -> {
+            boolean hasEntry = hasEntry(line);
+            hasChecksums |= hasEntry;
+            if (hasEntry || entries.get(line.number()) == 0) {
+                checksums.set(line.number(), line.checksum());
+            }
+        });
+        if (!hasChecksums) {
+            checksums = new SparseArray();
+        }
+    }
+
+    /** Returns whether the line was written for its job's last entry. */
+    boolean hasEntry(ChecksumFile.Line line) {
+        long entry = entries.get(line.number());
+        return entry != 0 && (int) (entry >> Integer.SIZE) == line.startTime().hashCode();
     }
 
     public LoggedBatches batches() {
@@ -108,23 +119,49 @@ public final class EarlierRun {
         return blocks;
     }
 
+    LoggedCommands commands() {
+        return commands;
+    }
+
+    SparseArray checksums() {
+        return checksums;
+    }
+
+    public boolean hasEntries() {
+        return !entries.isEmpty();
+    }
+
+    /** Returns whether any entry has a checksum. */
+    public boolean hasChecksums() {
+        return hasChecksums;
+    }
+
+    /** Returns the checksum of the job's input, or 0 if it is unknown. */
+    public long checksum(long number) {
+        return checksums.get(number);
+    }
+
+    /** Returns whether the job was logged by GNU parallel or an earlier version, or its checksum has been lost. */
+    boolean lacksChecksum(long number) {
+        return entries.get(number) != 0 && checksums.get(number) == 0;
+    }
+
+    /** Returns whether an earlier run gave this number to a job, even if the job did not finish. */
+    boolean isUsed(long number) {
+        return entries.get(number) != 0 || checksums.get(number) != 0;
+    }
+
+    long highestNumber() {
+        return Math.max(entries.descendingIndexes().findFirst().orElse(0), checksums.descendingIndexes().findFirst().orElse(0));
+    }
+
     /** Returns whether the job is in the log and does not need to run again. */
     public boolean isDone(long number) {
-        return logged.hasBit(number) && (failures == Failures.SKIP || !failed.hasBit(number));
+        return entries.get(number) != 0 && (failures == Failures.SKIP || !hasFailed(number));
     }
 
     /** Returns whether the job's last log entry records a failure. */
     public boolean hasFailed(long number) {
-        return failed.hasBit(number);
-    }
-
-    /** Warns if the log entry with this job's number was written for different input, which means that the input has changed. */
-    public void compare(Job job, CommandForm form, Consumer<String> warn) {
-        if (warnings < MAX_WARNINGS && !commands.isFor(job, form)) {
-            warnings++;
-            warn.accept(job + " is skipped, but the job log has a different job with that number. "
-                    + "If the input has changed, start a new job log"
-                    + (warnings == MAX_WARNINGS ? " (further warnings of this kind are suppressed)" : ""));
-        }
+        return (entries.get(number) & FAILED) != 0;
     }
 }

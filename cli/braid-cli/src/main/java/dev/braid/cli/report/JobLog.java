@@ -9,9 +9,8 @@ import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -63,11 +62,9 @@ public final class JobLog implements AutoCloseable {
         writeLine(HEADER + "\n");
     }
 
-    /** Appends an entry for a finished job. Cancelled jobs are omitted, so that a resumed run repeats them. */
+    /** Appends an entry for a finished job. */
     public void append(JobResult result, Optional<BlockNote> block) {
-        if (result.outcome() != JobOutcome.CANCELLED) {
-            write(entry(result, block));
-        }
+        write(entry(result, block));
     }
 
     private synchronized void write(String entry) {
@@ -114,11 +111,11 @@ public final class JobLog implements AutoCloseable {
                 .orElse("");
         return String.format(
                 Locale.ROOT,
-                "%d\t%s\t%.3f\t%10.3f\t%d\t%d\t%d\t%d\t%s\n",
+                "%d\t%s\t%s\t%10.3f\t%d\t%d\t%d\t%d\t%s\n",
                 result.job().number(),
                 result.member().isEmpty() ? ":" : result.member(),
-                seconds(Duration.between(Instant.EPOCH, result.start())),
-                seconds(result.duration()),
+                startTime(result),
+                result.duration().toMillis() / 1000.0,
                 block.map(BlockNote::size).orElse(0L),
                 result.outputBytes(),
                 result.outcome() == JobOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
@@ -126,8 +123,9 @@ public final class JobLog implements AutoCloseable {
                 Bytes.of(result.commandLine() + comment).latin1());
     }
 
-    private static double seconds(Duration duration) {
-        return duration.toMillis() / 1000.0;
+    /** Returns the text of an entry's Starttime column. */
+    public static String startTime(JobResult result) {
+        return BigDecimal.valueOf(result.start().toEpochMilli(), 3).toPlainString();
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class JobLogLock implements AutoCloseable {
 
     static JobLogLock acquire(Bytes name, Locker locker, Consumer<String> warn) throws IOException {
         Optional<Bytes> created = FdFile.exists(name) ? Optional.empty() : Optional.of(FileIdentity.resolve(name));
-        FdFile file = FdFile.append(name);
+        FdFile file = FdFile.appendPrivate(name);
         boolean isFree = true;
         try {
             isFree = locker.tryLock(file) && file.hasName(name); // the previous holder may have deleted the file meanwhile

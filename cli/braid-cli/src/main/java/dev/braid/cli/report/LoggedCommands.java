@@ -1,23 +1,26 @@
 package dev.braid.cli.report;
 
+import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Job;
+import dev.braid.cli.os.FdInput;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
-import java.util.BitSet;
+import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The commands in a job log, with shell quoting removed. A log may not fit in memory, so the words are kept in a Bloom filter, which can
- * miss some differences if there are millions of entries. Not thread-safe.
+ * The commands in a job log, which are the only evidence of a job's input if it has no checksum. They are read on demand, because a log may
+ * not fit in memory. Not thread-safe.
  */
 final class LoggedCommands {
 
-    private static final int FILTER_SHIFT = 6; // 2^26 bits
-    private static final int ANY_PLACE = 0;
+    private static final int LENGTH_BITS = Integer.bitCount(LogLines.MAX_LINE_BYTES);
+    private static final int MAX_EXCERPT_LENGTH = 60;
 
     /** The placeholders whose values identify an input. The directory is omitted, because many inputs usually share it. */
     private static final Template FORMS = Template.ofText(Stream.of("{}", "{.}", "{/}", "{/.}").map(Bytes::of).toList(), Integer.MAX_VALUE);
@@ -28,30 +31,44 @@ final class LoggedCommands {
     /** The equivalent of {@link #IMPOSSIBLE} for a script that accepts only numbers. */
     private static final Bytes IMPOSSIBLE_NUMBER = Bytes.of("7310468295730");
 
-    private final BitSet filter = new BitSet();
+    private static final Pattern DUMMY = Pattern.compile(IMPOSSIBLE.latin1().replace('/', '|') + "|" + IMPOSSIBLE_NUMBER);
 
-    void add(int number, Bytes quotedCommand) {
-        List<Bytes> command = words(quotedCommand);
-        for (int i = 0; i < command.size(); i++) {
-            filter.set(hash(number, command.get(i), place(command, i)));
-            filter.set(hash(number, command.get(i), ANY_PLACE));
-        }
-        filter.set(hash(number, Bytes.join(command), ANY_PLACE));
+    private final Bytes log;
+
+    /** The offset of each command in the log, followed by its length. */
+    private final SparseArray places = new SparseArray();
+
+    LoggedCommands(Bytes log) {
+        this.log = log;
+    }
+
+    void add(int number, long offset, Bytes command) {
+        places.set(number, (offset << LENGTH_BITS) | command.latin1().length());
+    }
+
+    /** Returns the start of a job's command, for a message. */
+    String excerpt(long number) {
+        String command = read(number).toString();
+        return command.length() <= MAX_EXCERPT_LENGTH ? command : command.substring(0, MAX_EXCERPT_LENGTH - 1) + "…";
     }
 
     /**
-     * Returns whether the command that was logged under this job's number had the same input.
+     * Returns false if the command that was logged under this job's number shows that it had another input.
      *
-     * <p>If the constant words of the command are unchanged, the remaining words must match too, except for the slot number. Otherwise,
+     * <p>If the constant text of the command is unchanged, the rest must match too, except for the slot number. Otherwise,
      * either the user has edited the command or GNU parallel wrote the log. It is then enough that the logged command contains some form
-     * of the input.
+     * of the input, or that either command does not depend on the input.
      */
     boolean isFor(Job job, CommandForm form) {
-        int number = (int) job.number();
+        Bytes line = read(job.number());
+        if (line.equals(Bytes.of(form.commandLine(job, 1)))) {
+            return true;
+        }
+        List<Bytes> logged = words(line);
         List<Bytes> command = words(form, job, 1);
         List<Bytes> inOtherSlot = words(form, job, 2);
         List<Integer> differing = IntStream.range(0, command.size())
-                .filter(i -> isSameAt(i, command, inOtherSlot) && !filter.get(hash(number, command.get(i), place(command, i))))
+                .filter(i -> isSameAt(i, command, inOtherSlot) && !(logged.size() == command.size() && isSameAt(i, command, logged)))
                 .boxed()
                 .toList();
         if (differing.isEmpty()) {
@@ -59,10 +76,40 @@ final class LoggedCommands {
         }
         Job other = job.replacing(IMPOSSIBLE);
         List<Bytes> withOtherInput = words(form, form.problem(other).isEmpty() ? other : job.replacing(IMPOSSIBLE_NUMBER), 1);
-        boolean isOtherCommand = differing.stream().anyMatch(i -> isSameAt(i, command, withOtherInput));
+        boolean isSameCommand = logged.size() == command.size() && withOtherInput.size() == command.size()
+                && differing.stream().allMatch(i -> fits(logged.get(i), withOtherInput.get(i)));
+        if (isSameCommand) {
+            return differing.stream().allMatch(i -> logged.get(i).equals(job.content())); // only the placeholder has changed
+        }
         Stream<Bytes> ownWords = command.stream().filter(word -> !withOtherInput.contains(word));
         Stream<Bytes> forms = Stream.concat(FORMS.fill(job, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(job.content()))));
-        return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
+        Bytes text = Bytes.join(logged);
+        return Stream.concat(ownWords, forms).anyMatch(word -> logged.contains(word) || text.equals(word))
+                || job.arguments().stream().allMatch(argument -> containsToken(text, argument))
+                || command.equals(withOtherInput)
+                || line.equals(read(job.number() - 1))
+                || line.equals(read(job.number() + 1));
+    }
+
+    private Bytes read(long number) {
+        long place = places.get(number);
+        try (FdInput in = FdInput.open(log)) {
+            return in.readAt(place >>> LENGTH_BITS, (int) (place & LogLines.MAX_LINE_BYTES));
+        } catch (IOException e) {
+            throw new InputException("cannot resume: the job log cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** Returns whether the word has the text that surrounds the dummy argument in {@code pattern}. */
+    private static boolean fits(Bytes word, Bytes pattern) {
+        String[] texts = DUMMY.split(pattern.latin1(), -1);
+        return texts.length > 1 && word.latin1().startsWith(texts[0]) && word.latin1().endsWith(texts[texts.length - 1]);
+    }
+
+    /** Returns whether the value is part of a longer word, such as a URL, but not of a longer number or run of letters. */
+    private static boolean containsToken(Bytes text, Bytes value) {
+        String letterOrDigitBoundary = "(?!(?<=\\d)\\d|(?<=\\p{Alpha})\\p{Alpha})";
+        return Pattern.compile(letterOrDigitBoundary + Pattern.quote(value.latin1()) + letterOrDigitBoundary).matcher(text.latin1()).find();
     }
 
     private static List<Bytes> words(CommandForm form, Job job, int slot) {
@@ -85,20 +132,5 @@ final class LoggedCommands {
 
     private static boolean isSameAt(int index, List<Bytes> command, List<Bytes> other) {
         return index < other.size() && command.get(index).equals(other.get(index));
-    }
-
-    /** Encodes the index of a word and the length of its command in one number. */
-    private static int place(List<Bytes> command, int index) {
-        return command.size() << 16 | index;
-    }
-
-    private static int hash(int number, Bytes word, int place) {
-        return mix(mix(mix(word.hashCode()) + number) + place) >>> FILTER_SHIFT;
-    }
-
-    /** Scrambles the bits, so that similar values get very different hashes. */
-    private static int mix(int value) {
-        int product = value * 0x9e3779b9;
-        return product ^ product >>> 15;
     }
 }

@@ -26,7 +26,7 @@ public final class OrderedLineReport implements Report {
     private final FailureText failures;
     private final Map<Long, HeldOutput> unprinted = new ConcurrentHashMap<>();
 
-    /** The number of the job whose turn it is. Written by the thread that takes it from the input, or that prints its predecessor. */
+    /** The position of the job whose turn it is. Written by the thread that takes it from the input, or that prints its predecessor. */
     private volatile long oldest;
 
     public OrderedLineReport(Screen screen, ScratchSpace scratch, Tags tags, Style style) {
@@ -39,16 +39,16 @@ public final class OrderedLineReport implements Report {
 
     @Override
     public JobOutput open(Job job, int slot) {
-        HeldOutput output = unprinted.computeIfAbsent(job.number(), _ -> new HeldOutput(job.withoutInput()));
+        HeldOutput output = unprinted.computeIfAbsent(job.position(), _ -> new HeldOutput(job.withoutInput()));
         output.startAttempt(slot);
         output.releaseIfOldest();
         return output;
     }
 
     @Override
-    public void onOldest(long number) {
-        oldest = number;
-        HeldOutput output = unprinted.get(number);
+    public void onOldest(long position) {
+        oldest = position;
+        HeldOutput output = unprinted.get(position);
         if (output != null) {
             output.releaseIfOldest();
         }
@@ -89,7 +89,7 @@ public final class OrderedLineReport implements Report {
         }
 
         synchronized void releaseIfOldest() {
-            if (job.number() != oldest || live != null || isPrinted) {
+            if (job.position() != oldest || live != null || isPrinted) {
                 return;
             }
             JobOutput target = lines.open(job, held.getLast().slot());
@@ -165,7 +165,7 @@ public final class OrderedLineReport implements Report {
             }
             if (isPrinted) {
                 discardHeld();
-                unprinted.remove(job.number());
+                unprinted.remove(job.position());
             }
         }
 

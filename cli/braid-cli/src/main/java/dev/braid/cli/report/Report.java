@@ -9,8 +9,8 @@ public interface Report {
     /** Returns the destination for a job's output. */
     JobOutput open(Job job, int slot);
 
-    /** With ordered output, reports that all jobs before this one have been printed. It may not have started yet. */
-    default void onOldest(long number) {}
+    /** With ordered output, reports that all jobs before this position have been printed. Its job may not have started yet. */
+    default void onOldest(long position) {}
 
     /** Reports a job that will not be run. */
     void skipped(Job job);

@@ -3,7 +3,6 @@ package dev.braid.cli.report;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
-import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.task.JobOutput;
@@ -18,31 +17,23 @@ import java.util.Optional;
  */
 public final class StoringReport implements Report {
 
-    private final Bytes directory;
-    private final JobFiles results;
+    private final ResultDirectory results;
     private final Report report;
 
-    /**
-     * Creates the directory if it does not exist.
-     *
-     * @throws IOException if it cannot be created; the message says why
-     */
-    public StoringReport(Bytes directory, Report report) throws IOException {
-        this.directory = directory;
-        this.results = JobFiles.results(directory);
+    public StoringReport(ResultDirectory results, Report report) {
+        this.results = results;
         this.report = report;
-        Folder.createAll(directory);
     }
 
     @Override
     public JobOutput open(Job job, int slot) {
         JobOutput output = report.open(job, slot);
-        if (job.arguments().stream().anyMatch(results::isNamedBy)) {
+        if (results.replacesInputOf(job)) {
             String problem = "--results would replace this input; use another path for --results";
             return new StoredOutput(output, Optional.empty(), problem, "");
         }
         try {
-            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(directory.latin1() + "/" + job.number()))), "", "");
+            return new StoredOutput(output, Optional.of(StoredFiles.create(results.directoryOf(job))), "", "");
         } catch (IOException e) {
             return new StoredOutput(output, Optional.empty(), "", "its output could not be stored: " + e.getMessage());
         }
@@ -92,8 +83,8 @@ public final class StoringReport implements Report {
     }
 
     @Override
-    public void onOldest(long number) {
-        report.onOldest(number);
+    public void onOldest(long position) {
+        report.onOldest(position);
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class Tally {
         endedInputs += job.inputCount();
         countAtMember(outcome, member, 1);
         if (outcome.isFailure() && failedJobs.size() < MAX_KEPT) {
-            failedJobs.put(job.number(), job.toShortString());
+            failedJobs.put(job.position(), job.toShortString());
         }
     }
 
@@ -71,7 +71,7 @@ public final class Tally {
         byOutcome.merge(outcome, -1L, Long::sum);
         endedInputs -= job.inputCount();
         countAtMember(outcome, member, -1);
-        failedJobs.remove(job.number());
+        failedJobs.remove(job.position());
     }
 
     private void countAtMember(JobOutcome outcome, String member, long change) {

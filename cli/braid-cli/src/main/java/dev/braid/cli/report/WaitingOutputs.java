@@ -68,7 +68,19 @@ public final class WaitingOutputs implements AutoCloseable {
         if (number > Integer.MAX_VALUE || !left.get((int) number)) {
             return Optional.empty();
         }
-        return Optional.of(new StoredOutput(number, FdFile.exists(file(number, "out")), FdFile.exists(file(number, "err"))));
+        return Optional.of(stored((int) number));
+    }
+
+    /** Prints the output that an earlier run left for jobs whose lines are no longer in the input. All other jobs must have been printed. */
+    public void printRest() {
+        left.stream().mapToObj(this::stored).forEach(output -> {
+            output.printOutput(screen);
+            output.printErrorOutput(screen);
+        });
+    }
+
+    private StoredOutput stored(int number) {
+        return new StoredOutput(number, FdFile.exists(file(number, "out")), FdFile.exists(file(number, "err")));
     }
 
     /** Moves a job's output into files, and returns the updated result. On failure, returns empty and leaves the original intact. */
@@ -167,6 +179,10 @@ public final class WaitingOutputs implements AutoCloseable {
 
         @Override
         public void printOutput(JobResult result, Screen target) {
+            printOutput(target);
+        }
+
+        void printOutput(Screen target) {
             if (hasOut) {
                 target.write((out, err) -> copy(file(number, "out"), out));
             }
@@ -174,6 +190,10 @@ public final class WaitingOutputs implements AutoCloseable {
 
         @Override
         public void printErrorOutput(JobResult result, Screen target) {
+            printErrorOutput(target);
+        }
+
+        void printErrorOutput(Screen target) {
             if (hasErr) {
                 target.write((out, err) -> copy(file(number, "err"), err));
                 FdFile.delete(file(number, "err"));

@@ -52,7 +52,7 @@ final class DryRun {
 
     /** Prints a job's command. Slots are assigned round-robin, as if all jobs took the same time. */
     private void print(Job job, OutputStream out) throws IOException {
-        int slot = (int) ((job.number() - 1) % jobs) + 1;
+        int slot = (int) ((job.position() - 1) % jobs) + 1;
         out.write((command.formFor(job, slot).commandLine(job, slot) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

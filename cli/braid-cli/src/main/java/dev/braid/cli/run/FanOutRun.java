@@ -66,15 +66,15 @@ final class FanOutRun {
     private final AttemptCounter attemptCounter;
 
     /**
-     * The numbers of the jobs that are waiting to be printed. With ordered output, a job is added when it is taken from the input.
+     * The positions of the jobs that are waiting to be printed. With ordered output, a job is added when it is taken from the input.
      * Otherwise, it is added when it finishes.
      */
     private final NavigableSet<Long> queue = new ConcurrentSkipListSet<>();
 
-    /** The jobs that have been taken from the input but not yet started, keyed by job number. */
+    /** The jobs that have been taken from the input but not yet started, keyed by position. */
     private final ConcurrentNavigableMap<Long, Job> claimed = new ConcurrentSkipListMap<>();
 
-    /** The standard input of each job that may still need it for an attempt, keyed by job number. */
+    /** The standard input of each job that may still need it for an attempt, keyed by position. */
     private final Map<Long, StandardInput> inputs = new ConcurrentHashMap<>();
 
     private final ResultBuffer unprinted = new ResultBuffer();
@@ -182,7 +182,7 @@ final class FanOutRun {
     }
 
     private void releaseInput(Job job) {
-        StandardInput unused = inputs.remove(job.number());
+        StandardInput unused = inputs.remove(job.position());
         if (unused != null) {
             unused.release();
         }
@@ -240,15 +240,16 @@ final class FanOutRun {
             @Override
             public Job next() {
                 Job job = input.next();
+                files.onTaken(job);
                 jobs.onTaken();
                 if (isOrdered()) {
-                    queue.add(job.number());
-                    if (queue.first() == job.number()) {
-                        report.onOldest(job.number());
+                    queue.add(job.position());
+                    if (queue.first() == job.position()) {
+                        report.onOldest(job.position());
                     }
                 }
-                claimed.put(job.number(), job);
-                inputs.put(job.number(), job.standardInput());
+                claimed.put(job.position(), job);
+                inputs.put(job.position(), job.standardInput());
                 return job;
             }
         };
@@ -286,8 +287,8 @@ final class FanOutRun {
         Optional<JobResult> done = files.unprintedResult(job);
         if (done.isPresent()) {
             releaseInput(job);
-            claimed.remove(job.number());
-            queue.add(job.number());
+            claimed.remove(job.position());
+            queue.add(job.position());
             unprinted.add(done.get());
             tally.countStarted();
             tally.countEnded(job, done.get().outcome(), "");
@@ -302,7 +303,7 @@ final class FanOutRun {
             endIfIdle();
             return earlier;
         }
-        claimed.remove(job.number());
+        claimed.remove(job.position());
         unprinted.remove(job).ifPresent(last -> last.output().close());
         GatedResult ended = runJob(job, jobWithInput);
         JobResult result = ended.result();
@@ -342,9 +343,9 @@ final class FanOutRun {
      * is stored in files.
      */
     private JobResult enqueue(JobResult result) {
-        long number = result.job().number();
-        queue.add(number);
-        boolean isNext = queue.first() == number && (isOrdered() || queue.last() == number);
+        long position = result.job().position();
+        queue.add(position);
+        boolean isNext = queue.first() == position && (isOrdered() || queue.last() == position);
         return isNext ? result : files.logWaiting(result);
     }
 
@@ -399,8 +400,8 @@ final class FanOutRun {
             output.printErrorOutput(result, screen);
             files.logPrinted(result);
         }
-        queue.remove(result.job().number());
-        Long next = queue.higher(result.job().number());
+        queue.remove(result.job().position());
+        Long next = queue.higher(result.job().position());
         if (next != null && isOrdered()) {
             report.onOldest(next);
         }

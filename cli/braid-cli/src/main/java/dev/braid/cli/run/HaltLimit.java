@@ -54,14 +54,16 @@ final class HaltLimit {
             count++;
             lastJob = job;
         }
-        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveJob == null && lastJob != null && (halt.isPercentage()
-                ? input.isCountFinal() && count * 100 >= halt.threshold() * input.jobCount()
-                : count >= halt.threshold());
+        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveJob == null && lastJob != null && reaches(count, input.jobCount());
         if (isNew) {
             decisiveJob = lastJob;
             countAtLimit = count;
         }
         return isNew;
+    }
+
+    private boolean reaches(long events, long jobs) {
+        return halt.isPercentage() ? input.isCountFinal() && events * 100 >= halt.threshold() * jobs : events >= halt.threshold();
     }
 
     private void stopRun() {
@@ -84,6 +86,11 @@ final class HaltLimit {
     /** Returns whether a success threshold has been reached, in which case the run succeeds despite any failed jobs. */
     boolean isSuccess() {
         return halt.event() == Event.SUCCESS && isReached();
+    }
+
+    /** Like {@link #isSuccess}, but also counts the successes of the run that this one resumes. */
+    synchronized boolean isSuccessWith(long earlierSuccesses) {
+        return isSuccess() || (halt.event() == Event.SUCCESS && reaches(count + earlierSuccesses, input.jobCount() + input.doneJobCount()));
     }
 
     /** Describes the count at which the threshold was reached, as in {@code the first failure} or {@code 3 failures}. */

@@ -1,28 +1,26 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.InputChecksum;
+import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.input.JobSource;
-import dev.braid.cli.os.FdFile;
-import dev.braid.cli.os.FileIdentity;
-import dev.braid.cli.os.FileStatus;
-import dev.braid.cli.os.Folder;
-import dev.braid.cli.output.JobFiles;
+import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.BlockLayout;
 import dev.braid.cli.plan.LogTarget;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.Records;
-import dev.braid.cli.plan.RunOptions.Resumption;
-import dev.braid.cli.report.BlockNote;
+import dev.braid.cli.report.ChecksumFile;
 import dev.braid.cli.report.EarlierRun;
-import dev.braid.cli.report.EarlierRun.Failures;
 import dev.braid.cli.report.JobLog;
-import dev.braid.cli.report.JobLogLock;
+import dev.braid.cli.report.JobNumbers;
 import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
+import dev.braid.cli.report.ResultDirectory;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
+import dev.braid.cli.run.VerifiedBlocks.TakenBlock;
 import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.JobResult;
 import dev.braid.cli.template.JobCommand;
@@ -31,36 +29,33 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
-/** Manages the job log and the stored output of a run, including the files left by an earlier run. Thread-safe. */
+/** Decides which jobs an earlier run has completed, and records this run's jobs in the job log and in {@code --results}. Thread-safe. */
 final class RecordFiles implements AutoCloseable {
 
     private final RunOptions options;
-    private final Records records;
     private final JobCommand command;
     private final Screen screen;
-    private final Optional<LogTarget> target;
+    private final Optional<JobLogFiles> log;
 
-    /** The number of jobs skipped so far that failed in the earlier run. Incremented by the consumer thread. */
+    /** The numbers of skipped jobs that failed or succeeded in the earlier run. Incremented by the consumer thread. */
     private final AtomicLong skippedFailures = new AtomicLong();
 
-    // These fields are set before any job starts. Only a run that holds the lock may modify the stored output.
-    private Optional<JobLogLock> lock = Optional.empty();
-    private Optional<WaitingOutputs> waiting = Optional.empty();
+    private final AtomicLong skippedSuccesses = new AtomicLong();
+
+    /** The number of jobs that have been taken, but that a resumed run would repeat. Updated by any thread. */
+    private final AtomicLong unlogged = new AtomicLong();
+
+    // These fields are set before any job starts.
     private EarlierRun earlier = EarlierRun.none();
     private Optional<VerifiedBlocks> blocks = Optional.empty();
-    private Optional<JobLog> log = Optional.empty();
-
-    /** The entries of a log that this run appends to without resuming it. Read on first use, by {@link #hasUnrelatedEntry} only. */
-    private @Nullable EarlierRun unrelated;
+    private Optional<ResultDirectory> results = Optional.empty();
 
     private RecordFiles(RunOptions options, JobCommand command, Screen screen) throws UsageException {
         this.options = options;
-        this.records = options.records();
         this.command = command;
         this.screen = screen;
-        this.target = LogTarget.of(records);
+        this.log = LogTarget.of(options.records()).map(target -> new JobLogFiles(target, options.records(), screen));
     }
 
     /**
@@ -70,53 +65,22 @@ final class RecordFiles implements AutoCloseable {
      */
     static RecordFiles open(RunOptions options, JobCommand command, Screen screen) throws UsageException {
         var files = new RecordFiles(options, command, screen);
-        if (files.target.isPresent() && !files.target.get().isStream()) {
-            try {
-                files.lockLog(files.target.get());
-                files.readLog(files.target.get());
-            } catch (UsageException e) {
-                files.close();
-                throw e;
-            }
-        }
-        return files;
-    }
-
-    private void lockLog(LogTarget file) throws UsageException {
-        if (options.isDryRun() || FileIdentity.of(file.name()).isEmpty()) {
-            return;
-        }
         try {
-            if (!FdFile.exists(file.name()) && records.results().filter(results -> isCreatedWith(results, file.name())).isPresent()) {
-                Folder.createAll(records.results().get());
+            if (files.log.isPresent()) {
+                files.readLog(files.log.get());
             }
-            lock = Optional.of(JobLogLock.acquire(file.name(), message -> screen.printError("braid run: " + message)));
-        } catch (IOException e) {
-            throw file.invalid("cannot be written: " + e.getMessage());
-        }
-        waiting = Optional.of(new WaitingOutputs(file.name(), screen));
-        if (file.mode() == LogTarget.Mode.APPEND && !isResumed() && waiting.get().hasLeftovers()) {
-            throw file.invalid("an earlier run left unprinted output in " + JobFiles.waiting(file.name()).directory()
-                    + "; add --resume to print it, or delete that directory");
+            return files;
+        } catch (UsageException e) {
+            files.close();
+            throw e;
         }
     }
 
-    /** Returns whether the parent directory of {@code file} is missing, but would be created along with {@code results}. */
-    private static boolean isCreatedWith(Bytes results, Bytes file) {
-        String path = FileIdentity.resolve(file).latin1();
-        String parent = path.substring(0, path.lastIndexOf('/') + 1);
-        return !FdFile.exists(new Bytes(parent)) && (FileIdentity.resolve(results).latin1() + "/").startsWith(parent);
-    }
-
-    private void readLog(LogTarget file) throws UsageException {
-        if (!isResumed()) {
-            return;
+    private void readLog(JobLogFiles files) throws UsageException {
+        if (!options.isDryRun()) {
+            files.lock();
         }
-        try {
-            earlier = EarlierRun.read(file.name(), records.resumption() == Resumption.SUCCEEDED ? Failures.REPEAT : Failures.SKIP);
-        } catch (IOException e) {
-            throw file.invalid("cannot be read: " + e.getMessage());
-        }
+        earlier = files.readEarlierRun();
         Optional<String> conflict = earlier.batches().conflict(options.sources().grouping());
         if (conflict.isPresent()) {
             throw new UsageException(conflict.get());
@@ -127,54 +91,54 @@ final class RecordFiles implements AutoCloseable {
         return earlier.batches();
     }
 
-    private boolean isResumed() {
-        return records.resumption() != Resumption.NONE;
-    }
-
     /**
-     * Returns the source to take jobs from. If there is a job log, the returned source verifies each block against the log and prepares a
-     * note for the block's log entry.
+     * Returns the source to take jobs from. It gives each line its number from the job log, and verifies each block against the log.
      *
      * @param arguments the command line
      * @throws UsageException if the blocks do not match the earlier run, in which case {@code source} is closed
      */
     JobSource verified(JobSource source, List<Bytes> arguments) throws UsageException {
-        if (target.isEmpty()) {
+        if (log.isEmpty() && options.records().results().isEmpty()) {
             return source;
         }
         try {
             Optional<BlockLayout> layout = BlockLayout.of(options.sources(), arguments);
-            if (layout.isEmpty()) {
-                VerifiedBlocks.requireOptions(earlier.blocks(), "lines as arguments");
-                return source;
+            if (layout.isPresent()) {
+                blocks = Optional.of(VerifiedBlocks.of(source, layout.get(), earlier, screen));
+                return blocks.get();
             }
-            blocks = Optional.of(VerifiedBlocks.of(source, layout.get(), earlier, screen));
-            return blocks.get();
+            VerifiedBlocks.requireOptions(earlier.blocks(), "lines as arguments");
+            boolean isRenumbered = earlier.hasEntries() && hasLinePerJob();
+            return isRenumbered ? new MappedSource(source, new JobNumbers(earlier, command)::assign) : source;
         } catch (UsageException e) {
             source.close();
             throw e;
         }
     }
 
-    /**
-     * Returns whether an earlier run completed the job, and warns if it was logged with different input. Must be called by one thread at a
-     * time.
-     */
-    boolean isDone(Job job) {
-        if (!earlier.isDone(job.number())) {
-            return false;
-        }
-        if (blocks.isEmpty() && job.batch().isEmpty()) {
-            earlier.compare(job, command.formFor(job, 1), message -> screen.printError("braid run: " + message));
-        }
-        if (earlier.hasFailed(job.number())) {
-            skippedFailures.incrementAndGet();
-        }
-        return true;
+    private boolean hasLinePerJob() {
+        return blocks.isEmpty() && !options.sources().grouping().formsBatches();
     }
 
-    /** Warns if any jobs were skipped even though they failed in the earlier run. */
-    void warnOfSkippedFailures() {
+    /** Returns whether an earlier run completed the job. Must be called only once for each job. */
+    boolean isDone(Job job) {
+        boolean isDone = earlier.isDone(job.number());
+        if (isDone) {
+            (earlier.hasFailed(job.number()) ? skippedFailures : skippedSuccesses).incrementAndGet();
+        }
+        return isDone;
+    }
+
+    boolean hasSkippedFailures() {
+        return skippedFailures.get() > 0;
+    }
+
+    long skippedSuccesses() {
+        return skippedSuccesses.get();
+    }
+
+    /** Prints a message if any jobs were skipped even though they failed in the earlier run. */
+    void reportSkippedFailures() {
         long count = skippedFailures.get();
         if (count > 0) {
             screen.printError("braid run: skipped " + count + (count == 1 ? " job" : " jobs")
@@ -188,45 +152,59 @@ final class RecordFiles implements AutoCloseable {
             return Optional.empty();
         }
         JobOutcome outcome = earlier.hasFailed(job.number()) ? JobOutcome.FAILED : JobOutcome.OK;
-        return waiting.flatMap(outputs -> outputs.leftBy(job.number()))
+        return waiting().flatMap(outputs -> outputs.leftBy(job.number()))
                 .map(output -> JobResult.ofEarlierRun(job, command.formFor(job, 1), outcome, output));
     }
 
-    /** Opens the job log. Unless this run resumes or appends, truncates the log and deletes any unprinted output stored with it. */
-    void openJobLog() throws UsageException {
-        if (target.isEmpty()) {
-            return;
-        }
-        LogTarget named = target.get();
-        try {
-            log = Optional.of(switch (named.mode()) {
-                case STANDARD_OUTPUT -> JobLog.printed((out, _) -> out, screen);
-                case STANDARD_ERROR -> JobLog.printed((_, err) -> err, screen);
-                case REPLACE, APPEND -> new JobLog(openLogFile(named), screen);
-            });
-            // As in GNU parallel, +FILE never gets a header.
-            if (named.isStream() || (named.mode() == LogTarget.Mode.REPLACE && !FileStatus.hasContent(named.name()))) {
-                log.get().writeHeader();
-            }
-        } catch (IOException e) {
-            throw named.invalid("cannot be written: " + e.getMessage());
-        }
-        waiting.ifPresent(outputs -> outputs.retain(earlier::isDone)); // retains nothing unless this run is resuming
+    private Optional<WaitingOutputs> waiting() {
+        return log.flatMap(JobLogFiles::waiting);
     }
 
-    private FdFile openLogFile(LogTarget named) throws IOException {
-        if (lock.isEmpty()) { // the log is a device or a pipe
-            return isResumed() ? FdFile.append(named.name()) : FdFile.replace(named.name());
+    /** Returns a report that also stores outputs in files, if {@code --results} was given. */
+    Report withResultFiles(Report report) throws UsageException {
+        Optional<Bytes> directory = options.records().results();
+        if (directory.isEmpty()) {
+            return report;
         }
-        FdFile file = lock.get().use();
-        if (named.mode() == LogTarget.Mode.REPLACE && !isResumed()) {
-            file.truncate(0);
+        try {
+            results = Optional.of(ResultDirectory.open(directory.get(), earlier));
+            return new StoringReport(results.get(), report);
+        } catch (IOException e) {
+            throw new UsageException("--results: " + e.getMessage());
         }
-        int last = file.lastByte();
-        if (last >= 0 && last != '\n') {
-            file.write('\n'); // terminates a truncated entry
+    }
+
+    /** Opens the job log. Unless this run resumes or appends, that truncates it. */
+    void openJobLog() throws UsageException {
+        if (log.isPresent()) {
+            log.get().open(earlier);
         }
-        return file;
+    }
+
+    /**
+     * Reserves the job's number and makes room for its output. Must be called by one thread at a time, before the job starts.
+     *
+     * @throws InputException if the output of another run is in the way
+     */
+    void onTaken(Job job) {
+        if (earlier.isDone(job.number())) {
+            return;
+        }
+        unlogged.incrementAndGet();
+        if (hasLinePerJob()) {
+            log.flatMap(JobLogFiles::checksums)
+                    .ifPresent(file -> file.append(job.number(), ChecksumFile.UNFINISHED, InputChecksum.of(job.arguments())));
+        }
+        results.filter(directory -> !directory.replacesInputOf(job)).ifPresent(RecordFiles::takeOver);
+    }
+
+    private static void takeOver(ResultDirectory directory) {
+        try {
+            directory.takeOver();
+        } catch (IOException e) {
+            throw new InputException(
+                    "--results: the output of an earlier run cannot be moved aside: " + e.getMessage() + "; use another directory");
+        }
     }
 
     /**
@@ -234,7 +212,7 @@ final class RecordFiles implements AutoCloseable {
      * those files. If there is no log or the output cannot be stored, returns the original result without logging it.
      */
     JobResult logWaiting(JobResult result) {
-        Optional<JobResult> stored = waiting.flatMap(outputs -> outputs.store(result));
+        Optional<JobResult> stored = waiting().flatMap(outputs -> outputs.store(result));
         stored.ifPresent(this::append);
         return stored.orElse(result);
     }
@@ -246,18 +224,37 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
+    /** Cancelled jobs are omitted, so that a resumed run repeats them. */
     private void append(JobResult result) {
-        Optional<BlockNote> note = blocks.flatMap(source -> source.takeNote(result.job()));
-        if (!isLeftForResume(result)) {
-            log.ifPresent(entries -> entries.append(result, note));
+        Job job = result.job();
+        Optional<TakenBlock> block = blocks.flatMap(source -> source.remove(job));
+        if (result.outcome() == JobOutcome.CANCELLED || isLeftForResume(result)) {
+            return;
         }
+        // The log's own comments identify groups and the blocks of a stream.
+        log.flatMap(JobLogFiles::checksums)
+                .filter(_ -> hasLinePerJob() || block.filter(TakenBlock::isPart).isPresent())
+                .ifPresent(file -> file.append(job.number(), JobLog.startTime(result), checksums(job, block)));
+        results.ifPresent(directory -> directory.record(job.number(), JobLog.startTime(result), checksums(job, block)));
+        log.ifPresent(files -> files.append(result, block.map(TakenBlock::note)));
+        unlogged.decrementAndGet();
+    }
+
+    /** Returns a checksum for each input of a job, because {@code -X} may group the same inputs differently in the next run. */
+    private static long[] checksums(Job job, Optional<TakenBlock> block) {
+        if (block.isPresent()) {
+            return block.get().checksum().stream().toArray();
+        }
+        return job.batch().isPresent()
+                ? job.batch().get().inputs().stream().mapToLong(input -> InputChecksum.of(List.of(input))).toArray()
+                : new long[] {InputChecksum.of(job.arguments())};
     }
 
     /**
      * Returns whether to omit a job from the log so that {@code --resume} reruns it. This applies to failures that are not the job's fault.
      */
     boolean isLeftForResume(JobResult result) {
-        return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.job());
+        return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !log.get().hasUnrelatedEntry(result.job());
     }
 
     /** Returns whether running a job again would duplicate output. */
@@ -268,45 +265,34 @@ final class RecordFiles implements AutoCloseable {
         };
     }
 
-    /**
-     * Returns whether the log that this run appends to ({@code +FILE}) already has another run's entry with this job number. A resumed run
-     * would mistake that entry for this job's result, unless a newer entry supersedes it.
-     */
-    private synchronized boolean hasUnrelatedEntry(Job job) {
-        LogTarget file = target.orElseThrow();
-        if (file.mode() != LogTarget.Mode.APPEND || isResumed() || lock.isEmpty()) {
-            return false;
-        }
-        try {
-            if (unrelated == null) {
-                unrelated = EarlierRun.read(file.name(), Failures.SKIP);
-            }
-            return unrelated.isDone(job.number());
-        } catch (IOException e) {
-            // When in doubt, log the job. A resumed run warns about a logged failure, but would silently trust a stale success.
-            return true;
+    /** Returns whether any entry of the job log could not be written. */
+    boolean hasLostEntries() {
+        return log.filter(JobLogFiles::hasLostEntries).isPresent();
+    }
+
+    /** Must be called if all jobs have been started and printed. Prints the saved output of lines that have left the input. */
+    void onAllJobsEnded() {
+        waiting().ifPresent(WaitingOutputs::printRest);
+        if (unlogged.get() == 0) {
+            markComplete();
         }
     }
 
-    /** Returns whether all entries of the job log could be written. */
-    boolean isLogComplete() {
-        return log.map(JobLog::isComplete).orElse(true);
+    /** Records that the run has left nothing to do. */
+    void markComplete() {
+        log.filter(files -> !files.hasLostEntries()).ifPresent(JobLogFiles::markComplete);
     }
 
-    /** Returns a report that also stores outputs in files, if {@code --results} was given. */
-    Report withResultFiles(Report report) throws UsageException {
-        Optional<Bytes> directory = records.results();
-        try {
-            return directory.isEmpty() ? report : new StoringReport(directory.get(), report);
-        } catch (IOException e) {
-            throw new UsageException("--results: cannot create the directory: " + e.getMessage());
-        }
+    /** Must be called if the input was empty. Otherwise, an earlier run's output would pass for this run's. */
+    void onNoJobs() {
+        results.ifPresent(RecordFiles::takeOver);
     }
 
     @Override
     public void close() {
-        waiting.ifPresent(WaitingOutputs::close);
-        log.ifPresent(JobLog::close);
-        lock.ifPresent(JobLogLock::close);
+        results.flatMap(ResultDirectory::settle)
+                .ifPresent(moved -> screen.printError("braid run: --results: the output of an earlier run was moved to " + moved));
+        results.ifPresent(ResultDirectory::close);
+        log.ifPresent(JobLogFiles::close);
     }
 }

@@ -26,19 +26,19 @@ final class ResultBuffer {
     private long bytes;
 
     void add(JobResult result) {
-        results.put(result.job().number(), result);
+        results.put(result.job().position(), result);
         addBytes(result.memoryBytes());
     }
 
     /** Removes and returns the job's result, if any. */
     Optional<JobResult> remove(Job job) {
-        Optional<JobResult> removed = Optional.ofNullable(results.remove(job.number()));
+        Optional<JobResult> removed = Optional.ofNullable(results.remove(job.position()));
         removed.ifPresent(result -> addBytes(-result.memoryBytes()));
         return removed;
     }
 
     Optional<JobResult> get(Job job) {
-        return Optional.ofNullable(results.get(job.number()));
+        return Optional.ofNullable(results.get(job.position()));
     }
 
     private void addBytes(long change) {
@@ -68,7 +68,7 @@ final class ResultBuffer {
         }
     }
 
-    /** Returns the results, ordered by job number. */
+    /** Returns the results, in input order. */
     Collection<JobResult> all() {
         return results.values();
     }

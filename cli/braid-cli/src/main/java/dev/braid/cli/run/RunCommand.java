@@ -148,7 +148,7 @@ public final class RunCommand {
         slots = jobs(options.pace().jobs());
         int status = new DryRun(command, slots, screen).run(input);
         if (status != ExitStatus.BROKEN_PIPE) {
-            files.warnOfSkippedFailures();
+            files.reportSkippedFailures();
         }
         return status;
     }
@@ -194,7 +194,7 @@ public final class RunCommand {
         EndedRun endedRun = runAndReport(run, input, files, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);
         int status = canceller.exitStatus(endedRun.status());
-        return status == ExitStatus.OK && !files.isLogComplete() ? ExitStatus.FAILED : status;
+        return status == ExitStatus.OK && files.hasLostEntries() ? ExitStatus.FAILED : status;
     }
 
     private JobLimit jobLimit(ProcessRunner runner) {
@@ -248,15 +248,17 @@ public final class RunCommand {
         Summary summary = new Summary(tally, input, style);
         RunResult result;
         try (Context.Registration _ = context.onCancel(cause -> console.setStallTimeout(stallTimeout()))) {
-            result = runToResult(run, input);
+            result = runToResult(run, input, files);
             if (!result.isQuiet()) {
-                result = flush(run, result);
+                result = flush(run, result, input, files);
             }
         } finally {
             views.closeProgress();
         }
         printSummary(result, summary, files);
-        return summary.toEndedRun(result.exitStatus(), result.end(), result.reason(), result.redactedReason(), result.decisiveFailure());
+        boolean hasEarlierFailures = files.hasSkippedFailures() && !run.limit().isSuccessWith(files.skippedSuccesses());
+        int status = result.exitStatus() == ExitStatus.OK && hasEarlierFailures ? ExitStatus.FAILED : result.exitStatus();
+        return summary.toEndedRun(status, result.end(), result.reason(), result.redactedReason(), result.decisiveFailure());
     }
 
     /** Returns how long a stopped run waits on a blocked output stream before it gives up. */
@@ -264,18 +266,26 @@ public final class RunCommand {
         return options.limits().grace().compareTo(MIN_STALL_TIMEOUT) < 0 ? MIN_STALL_TIMEOUT : options.limits().grace();
     }
 
-    private RunResult flush(FanOutRun run, RunResult result) {
+    private RunResult flush(FanOutRun run, RunResult result, Input input, RecordFiles files) {
         try {
             run.flush(result.decisiveFailure());
+            if (run.limit().isSuccess()) {
+                files.markComplete();
+            } else if (tally.hasStartedAll(input)) {
+                files.onAllJobsEnded();
+            }
             return result;
         } catch (OutputException e) {
             return result.withOutputFailure(e);
         }
     }
 
-    private RunResult runToResult(FanOutRun run, Input input) {
+    private RunResult runToResult(FanOutRun run, Input input, RecordFiles files) {
         try {
             run.run();
+            if (input.jobCount() == 0) {
+                files.onNoJobs();
+            }
         } catch (TaskTimeoutException e) {
             return RunResult.of(e);
         } catch (DeadlineExceededException e) {
@@ -309,7 +319,7 @@ public final class RunCommand {
         if (result.isQuiet()) {
             return;
         }
-        files.warnOfSkippedFailures();
+        files.reportSkippedFailures();
         String stop = result.reason() + result.detail();
         if (options.halt().isDefault() && result.decisiveFailure().isPresent()) {
             screen.printError(summary.stoppedByDefault(stop, duration, result.decisiveFailure().get().job()));

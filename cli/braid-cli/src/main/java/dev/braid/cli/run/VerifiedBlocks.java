@@ -6,6 +6,7 @@ import dev.braid.cli.input.FilePartSource;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.input.JobSource;
+import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.BlockLayout;
 import dev.braid.cli.report.BlockNote;
@@ -28,13 +29,30 @@ final class VerifiedBlocks extends DerivedSource {
 
     private static final String REMEDY = "; use the input and block options of the earlier run, or start a new job log";
 
+    /** @param part the block if it is part of a file, whose note has no checksum */
+    record TakenBlock(BlockNote note, Optional<StandardInput> part) {
+
+        boolean isPart() {
+            return part.isPresent();
+        }
+
+        /** Returns empty if the file can no longer be read. */
+        OptionalLong checksum() {
+            try {
+                return OptionalLong.of(part.isPresent() ? part.get().checksum() : note.fingerprint());
+            } catch (IOException e) {
+                return OptionalLong.empty();
+            }
+        }
+    }
+
     private final String options;
     private final EarlierRun earlier;
     private final LoggedBlocks logged;
     private final Screen screen;
 
-    /** The notes for blocks that have been taken but not yet logged, keyed by block number. */
-    private final Map<Long, BlockNote> notes = new ConcurrentHashMap<>();
+    /** The blocks that have been taken but not yet logged, keyed by block number. */
+    private final Map<Long, TakenBlock> taken = new ConcurrentHashMap<>();
 
     // Accessed only by the consumer thread.
     private boolean hasAllSizes = true;
@@ -89,13 +107,22 @@ final class VerifiedBlocks extends DerivedSource {
             if (block == null) {
                 throw new UsageException(tooFew(number - 1));
             }
-            if (logged.contradicts(number, note(block))) {
+            if (logged.contradicts(number, note(block)) || hasOtherContents(block)) {
                 throw new UsageException(differs(block));
             }
         }
         if (layout.isRelative() && logged.lacksSizes()) {
             throw new UsageException("cannot resume: the job log has no block sizes, and a negative --block depends on -j; if the earlier "
                     + "run had the same -j and file, use --block " + parts.partSize() + ", otherwise start a new job log");
+        }
+    }
+
+    private boolean hasOtherContents(Job part) {
+        long expected = earlier.isDone(part.number()) ? earlier.checksum(part.number()) : 0;
+        try {
+            return expected != 0 && expected != part.standardInput().checksum();
+        } catch (IOException e) {
+            throw unreadable(part, e);
         }
     }
 
@@ -116,8 +143,12 @@ final class VerifiedBlocks extends DerivedSource {
         }
         hasAllSizes &= logged.hasSize(block.number());
         if (!earlier.isDone(block.number())) {
-            notes.put(block.number(), note);
-        } else if (!logged.hasNote(block.number()) && !hasAllSizes && !hasWarned) {
+            Optional<StandardInput> part =
+                    source instanceof FilePartSource ? Optional.of(block.standardInput().trackingChecksum()) : Optional.empty();
+            taken.put(block.number(), new TakenBlock(note, part));
+            return part.map(block::withInput).orElse(block);
+        }
+        if (!logged.hasNote(block.number()) && !hasAllSizes && !hasWarned) {
             hasWarned = true;
             screen.printError("braid run: the job log lacks block sizes, so the skipped blocks cannot be verified; start a new job log "
                     + "if the input or the options have changed, or if GNU parallel wrote it");
@@ -131,8 +162,12 @@ final class VerifiedBlocks extends DerivedSource {
                     ? BlockNote.ofPart(block, parts.fileSize(), options)
                     : BlockNote.ofStream(block, options);
         } catch (IOException e) {
-            throw new InputException("block " + block.number() + " cannot be read: " + e.getMessage());
+            throw unreadable(block, e);
         }
+    }
+
+    private static InputException unreadable(Job block, IOException cause) {
+        return new InputException("block " + block.number() + " cannot be read: " + cause.getMessage());
     }
 
     private String tooFew(long count) {
@@ -143,8 +178,8 @@ final class VerifiedBlocks extends DerivedSource {
         return "cannot resume: block " + block.number() + " (" + block.content() + ") or its input does not match the job log" + REMEDY;
     }
 
-    /** Removes and returns the note for a block's log entry. May be called by any thread. */
-    Optional<BlockNote> takeNote(Job block) {
-        return Optional.ofNullable(notes.remove(block.number()));
+    /** Removes and returns what is needed for a block's log entry. May be called by any thread. */
+    Optional<TakenBlock> remove(Job block) {
+        return Optional.ofNullable(taken.remove(block.number()));
     }
 }

@@ -1,12 +1,17 @@
 package dev.braid.cli.launcher;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.input.InputChecksum;
+import dev.braid.cli.text.Bytes;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,17 +51,42 @@ class LargeIT {
     void a_million_input_lines_need_less_than_100_MB(String options, int lines) throws Exception {
         Path out = directory.resolve("out");
         Process bash = new Shell(directory).start("exec braid run " + options + " < <(seq 1000000) > " + out);
-        long peak = 0;
-        while (!bash.waitFor(20, TimeUnit.MILLISECONDS)) {
-            peak = Math.max(peak, peakKb(bash.pid()));
-        }
-        assertThat(peak).isBetween(20_000L, LIMIT_KB);
+        assertThat(awaitPeakKb(bash)).isBetween(20_000L, LIMIT_KB);
         if (lines >= 0) {
             assertThat(bash.exitValue()).isZero();
             assertThat(Files.readAllLines(out)).hasSize(lines);
         } else {
             assertThat(bash.exitValue()).isEqualTo(124);
         }
+    }
+
+    /** The log is generated, because running its jobs would take minutes. Its entries and checksums follow those of a real job. */
+    @Test
+    void resuming_a_million_lines_needs_less_than_100_MB_more() throws Exception {
+        Shell shell = new Shell(directory);
+        shell.run("braid run --joblog log true ::: 1");
+        try (var log = Files.newBufferedWriter(directory.resolve("log"), APPEND);
+                var checksums = Files.newBufferedWriter(directory.resolve("log.braid-sums"), APPEND)) {
+            for (int job = 2; job <= 1_000_000; job++) {
+                String checksum = HexFormat.of().toHexDigits(InputChecksum.of(List.of(Bytes.of(String.valueOf(job)))));
+                log.write(job + "\t:\t1.0\t1.0\t0\t0\t0\t0\ttrue " + job + "\n");
+                checksums.write(job + "\t" + checksum + "\t1.0\n");
+            }
+        }
+
+        long fresh = awaitPeakKb(shell.start("exec braid run -n true < <(seq 1000000) > /dev/null"));
+        long resumed = awaitPeakKb(shell.start("exec braid run --joblog log --resume echo {#} {} < <(seq 1000000 -1 0) > out"));
+
+        assertThat(directory.resolve("out")).hasContent("1000001 0");
+        assertThat(resumed - fresh).isLessThan(LIMIT_KB);
+    }
+
+    private static long awaitPeakKb(Process process) throws IOException, InterruptedException {
+        long peak = 0;
+        while (!process.waitFor(20, TimeUnit.MILLISECONDS)) {
+            peak = Math.max(peak, peakKb(process.pid()));
+        }
+        return peak;
     }
 
     @ParameterizedTest

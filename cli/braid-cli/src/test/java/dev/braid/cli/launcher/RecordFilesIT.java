@@ -114,6 +114,17 @@ class RecordFilesIT {
     }
 
     @Test
+    void earlier_results_stay_inside_the_working_directory() throws Exception {
+        Result result = new Shell(directory).run("""
+                mkdir here; cd here
+                for input in a b; do braid run --results . echo ::: $input > /dev/null; done
+                ls ..; cat */stdout .earlier.1/*/stdout
+                """);
+
+        assertThat(result.out()).isEqualTo("here\nb\na\n");
+    }
+
+    @Test
     void a_huge_job_number_in_a_damaged_log_does_not_exhaust_the_heap() throws Exception {
         Files.writeString(directory.resolve("log"), "999999999\t:\t0.0\t0.0\t0\t0\t1\t0\tx\n");
 

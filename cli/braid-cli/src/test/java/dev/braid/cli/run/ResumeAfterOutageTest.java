@@ -143,11 +143,11 @@ class ResumeAfterOutageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--keep-going", "--dry-run"})
-    void a_resumed_run_reports_how_many_failed_jobs_it_skipped(String option) throws Exception {
+    @CsvSource({"--keep-going, 1", "--dry-run, 0"})
+    void a_resumed_run_reports_how_many_failed_jobs_it_skipped(String option, int status) throws Exception {
         run(numbers(1, 3), "--keep-going", "test", "2", "=");
 
-        assertThat(run(numbers(1, 3), "--resume", option, "test", "2", "=")).isEqualTo(new Result(0, "",
+        assertThat(run(numbers(1, 3), "--resume", option, "test", "2", "=")).isEqualTo(new Result(status, "",
                 "braid run: skipped 2 jobs that failed in an earlier run; use --resume-failed to rerun them\n"));
     }
 

@@ -99,6 +99,28 @@ class ResumedBlocksTest {
         assertThat(result.err()).contains("cannot resume");
     }
 
+    /** The second script reads none of its block, which is larger than a pipe's buffer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cat", "true"})
+    void a_finished_part_whose_contents_have_changed_is_rejected(String script) throws Exception {
+        Files.writeString(input, numbers(100_000, 199_999));
+        run("--pipepart --block 400k", script);
+        assertThat(resume("--pipepart --block 400k")).isEqualTo(new Result(0, "", ""));
+
+        Files.writeString(input, Files.readString(input).replace("199998", "199997"));
+
+        assertThatThrownBy(() -> resume("--pipepart --block 400k")).isInstanceOf(UsageException.class).hasMessageContaining("block 2");
+    }
+
+    @Test
+    void a_failed_part_may_be_corrected() throws Exception {
+        Files.writeString(input, "bad\nbbb\n");
+        start("--pipepart --block 3", "-eq 2");
+        Files.writeString(input, "fix\nbbb\n");
+
+        assertThat(resume("--pipepart --block 3")).isEqualTo(new Result(0, "fix\n", ""));
+    }
+
     @Test
     void a_failed_block_may_be_corrected_and_new_blocks_may_be_appended() throws Exception {
         Files.writeString(input, "bad\nb\n");

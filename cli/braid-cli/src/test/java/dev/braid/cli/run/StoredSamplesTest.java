@@ -42,6 +42,27 @@ class StoredSamplesTest {
                 .isEqualTo(new Result(0, "a\nold b\nold c\n", "note b\nnote c\n"));
     }
 
+    /** In the stored run, {@code a} and {@code c} succeeded, {@code b} failed, and {@code slow} was cancelled. */
+    @Test
+    void a_log_with_checksums_is_matched_by_input() throws Exception {
+        copy("lines.log.braid-sums");
+
+        assertThat(Command.reading("new\nc\nslow\nb\na\n").run("--joblog", copy("lines.log"), "--resume-failed", "echo", "{#}", "{}"))
+                .isEqualTo(new Result(0, "5 new\n2 slow\n4 b\n", ""));
+    }
+
+    @Test
+    void the_stored_checksums_of_parts_are_verified() throws Exception {
+        copy("checked-parts.log.braid-sums");
+        String options = "--pipepart --block 974";
+        assertThat(resume("checked-parts.log", options, 1000)).isEqualTo(new Result(0, numbers(516, 1000), ""));
+
+        Path changed = Files.writeString(directory.resolve("changed"), numbers(1, 1000).replace("\n7\n", "\n0\n"));
+
+        assertThatThrownBy(() -> new Command().runLine("--resume --joblog " + copy("checked-parts.log") + " -a " + changed + " " + options + " cat"))
+                .hasMessageContaining("cannot resume: block 1");
+    }
+
     @Test
     void a_log_of_batches_can_be_resumed_at_a_different_concurrency() throws Exception {
         assertThat(Command.reading(numbers(1, 10)).run("--joblog", copy("batches.log"), "--resume-failed", "-j1", "-X", "echo"))
