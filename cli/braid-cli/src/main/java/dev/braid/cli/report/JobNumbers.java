@@ -51,7 +51,7 @@ public final class JobNumbers {
         if (earlier.isDone(position) && isByPosition) {
             throw new InputException("cannot resume: " + job.toShortString() + " is not the input of job " + position + " in the job log ("
                     + commands.excerpt(position) + "), and a log without checksums is matched by line number; restore the earlier input "
-                    + "and add new lines at its end, or start a new job log");
+                    + "and command, and add new lines at the end, or start a new job log");
         }
         // A failed job without a checksum is rerun under its number, even if its line has been repaired.
         boolean isFree = isByPosition || position > highest || (position <= highestEarlier && !earlier.isUsed(position));

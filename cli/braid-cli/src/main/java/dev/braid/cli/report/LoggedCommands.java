@@ -64,11 +64,11 @@ final class LoggedCommands {
         if (line.equals(Bytes.of(form.commandLine(job, 1)))) {
             return true;
         }
-        List<Bytes> logged = words(line);
+        List<Bytes> logged = words(new Bytes(line.latin1().replace('\0', '\n'))); // GNU parallel logs a newline as NUL
         List<Bytes> command = words(form, job, 1);
         List<Bytes> inOtherSlot = words(form, job, 2);
         List<Integer> differing = IntStream.range(0, command.size())
-                .filter(i -> isSameAt(i, command, inOtherSlot) && !(logged.size() == command.size() && isSameAt(i, command, logged)))
+                .filter(i -> isSameAt(i, command, inOtherSlot) && !(logged.size() == command.size() && hasValue(logged.get(i), command.get(i))))
                 .boxed()
                 .toList();
         if (differing.isEmpty()) {
@@ -98,6 +98,11 @@ final class LoggedCommands {
         } catch (IOException e) {
             throw new InputException("cannot resume: the job log cannot be read: " + e.getMessage());
         }
+    }
+
+    /** GNU parallel quotes a value even if its placeholder is already in quotes. */
+    private static boolean hasValue(Bytes loggedWord, Bytes value) {
+        return loggedWord.equals(value) || Bytes.join(ShellQuoter.unquote(loggedWord)).equals(value);
     }
 
     /** Returns whether the word has the text that surrounds the dummy argument in {@code pattern}. */

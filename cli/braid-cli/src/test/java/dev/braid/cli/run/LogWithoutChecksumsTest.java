@@ -36,7 +36,7 @@ class LogWithoutChecksumsTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).contains("cannot resume: line " + line + " ", "add new lines at its end");
+        assertThat(result.err()).contains("cannot resume: line " + line + " ", "add new lines at the end");
     }
 
     @ParameterizedTest
@@ -67,6 +67,14 @@ class LogWithoutChecksumsTest {
         assertThat(resume("'" + script + "' ::: 11 12")).isEqualTo(new Result(0, "", ""));
         assertThat(resume("'set -e; " + script + "' ::: 11 12")).isEqualTo(new Result(0, "", ""));
         assertThat(resume("'" + script + "' ::: 11 13").err()).contains("cannot resume: line 2 ");
+    }
+
+    @Test
+    void the_way_GNU_parallel_logs_quotes_and_newlines_is_not_taken_for_a_change() throws Exception {
+        String columns = "\t:\t1.0\t1.0\t0\t0\t0\t0\t";
+        Files.writeString(directory.resolve("log"), "1" + columns + "echo \"'a b'\"\n2" + columns + "echo 'c\0d'\n");
+
+        assertThat(resume("'echo \"{}\"' ::: 'a b' 'c\nd' e")).isEqualTo(new Result(0, "e\n", ""));
     }
 
     @Test
