@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class LoggedCommands {
 
     private static final int LENGTH_BITS = Integer.bitCount(LogLines.MAX_LINE_BYTES);
+    private static final int WINDOW_BYTES = 8_192;
     private static final int MAX_EXCERPT_LENGTH = 60;
 
     /** The placeholders whose values identify an input. The directory is omitted, because many inputs usually share it. */
@@ -37,6 +38,11 @@ final class LoggedCommands {
 
     /** The offset of each command in the log, followed by its length. */
     private final SparseArray places = new SparseArray();
+
+    /** The part of the log that was read last. It usually holds the next command too, because entries are roughly in input order. */
+    private String window = "";
+
+    private long windowStart;
 
     LoggedCommands(Bytes log) {
         this.log = log;
@@ -61,11 +67,11 @@ final class LoggedCommands {
      */
     boolean isFor(Job job, CommandForm form) {
         Bytes line = read(job.number());
-        if (line.equals(Bytes.of(form.commandLine(job, 1)))) {
-            return true;
-        }
         List<Bytes> logged = words(new Bytes(line.latin1().replace('\0', '\n'))); // GNU parallel logs a newline as NUL
         List<Bytes> command = words(form, job, 1);
+        if (logged.equals(command)) {
+            return true;
+        }
         List<Bytes> inOtherSlot = words(form, job, 2);
         List<Integer> differing = IntStream.range(0, command.size())
                 .filter(i -> isSameAt(i, command, inOtherSlot) && !(logged.size() == command.size() && hasValue(logged.get(i), command.get(i))))
@@ -93,11 +99,18 @@ final class LoggedCommands {
 
     private Bytes read(long number) {
         long place = places.get(number);
-        try (FdInput in = FdInput.open(log)) {
-            return in.readAt(place >>> LENGTH_BITS, (int) (place & LogLines.MAX_LINE_BYTES));
-        } catch (IOException e) {
-            throw new InputException("cannot resume: the job log cannot be read: " + e.getMessage());
+        long start = place >>> LENGTH_BITS;
+        int length = (int) (place & LogLines.MAX_LINE_BYTES);
+        if (start < windowStart || start + length > windowStart + window.length()) {
+            try (FdInput in = FdInput.open(log)) {
+                window = in.readAt(start, Math.max(length, WINDOW_BYTES)).latin1();
+                windowStart = start;
+            } catch (IOException e) {
+                throw new InputException("cannot resume: the job log cannot be read: " + e.getMessage());
+            }
         }
+        int from = (int) (start - windowStart);
+        return new Bytes(window.substring(from, Math.min(window.length(), from + length)));
     }
 
     /** GNU parallel quotes a value even if its placeholder is already in quotes. */
