@@ -17,7 +17,7 @@
 
   <properties>
     <!-- app.jars go into the runtime image, and cluster.jars are loaded for cluster support. All other jars are loaded for tracing. -->
-    <app.jars>braid-cli,braid-core,braid-view,jackson-core</app.jars>
+    <app.jars>braid-cli,braid-core,braid-view,fastcsv,jackson-core</app.jars>
     <cluster.jars>braid-cli-cluster,braid-hazelcast,hazelcast</cluster.jars>
     <!-- All tests in this module belong to the slow tier. -->
     <test.tags>${all.tags}</test.tags>

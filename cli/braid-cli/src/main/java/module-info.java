@@ -1,6 +1,7 @@
 /** The {@code braid} command. */
 module dev.braid.cli {
     requires com.fasterxml.jackson.core;
+    requires de.siegmar.fastcsv;
     requires dev.braid;
     requires dev.braid.view;
     requires java.logging; // for the tracing classes, which are loaded from outside this module

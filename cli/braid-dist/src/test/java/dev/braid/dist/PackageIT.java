@@ -151,7 +151,8 @@ class PackageIT {
     @Test
     void the_tarball_includes_the_man_page_and_shell_completions_and_licenses() throws Exception {
         assertThat(run("cd braid/share && cat man/man1/braid.1 man/man1/braid-run.1 bash-completion/completions/braid zsh/site-functions/_braid | grep -c jobs"
-                + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n3\n");
+                + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE doc/braid/fastcsv*/LICENSE"
+                + " ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n4\n");
     }
 
     @Test

@@ -41,9 +41,9 @@ final class CarriageReturnStream extends ChunkStream {
 
     private byte[] readBeginning() throws IOException {
         var beginning = new ByteArrayOutputStream();
-        while (!hasLineFeed && !isEnd && beginning.size() <= StreamSource.MAX_LINE_BYTES) {
+        while (!hasLineFeed && !isEnd && beginning.size() <= Limits.MAX_LINE_BYTES) {
             int count = fillBuffer();
-            int searched = Math.min(count, StreamSource.MAX_LINE_BYTES + 1 - beginning.size());
+            int searched = Math.min(count, Limits.MAX_LINE_BYTES + 1 - beginning.size());
             for (int i = 0; i < searched && !hasLineFeed; i++) {
                 hasLineFeed = buffer[i] == '\n';
             }

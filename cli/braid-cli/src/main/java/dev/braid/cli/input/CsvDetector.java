@@ -1,6 +1,7 @@
 package dev.braid.cli.input;
 
-import dev.braid.cli.input.CsvSyntax.Kind;
+import dev.braid.cli.input.CsvRows.Ending;
+import dev.braid.cli.input.CsvRows.Row;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,87 +14,54 @@ import java.util.Optional;
  */
 final class CsvDetector {
 
-    private static final int SAMPLE_ROWS = 10;
-    private static final int MAX_SAMPLE_BYTES = 65_536;
+    /** Without a header, separators that split this many rows evenly are equally plausible, whatever a later row suggests. */
+    private static final int TIE_ROWS = 5;
 
-    /** The prefix of an optional first line that declares the separator, which is an Excel convention. */
-    private static final String SEPARATOR_LINE = "sep=";
+    private static final int SAMPLE_ROWS = 10;
 
     private final Header header;
-    private final List<Candidate> candidates = CsvSyntax.USUAL.stream().map(Candidate::new).toList();
-    private final StringBuilder sample = new StringBuilder();
+    private final List<Candidate> candidates;
+    private int rows;
 
-    CsvDetector(Header header) {
+    /** @param text the first lines of the table, including the last line's ending */
+    CsvDetector(String text, Header header) {
         this.header = header;
+        this.candidates = CsvSyntax.USUAL.stream().map(syntax -> new Candidate(text, syntax)).toList();
+        while (!isCertain() && addRow()) {
+            rows++;
+        }
     }
 
-    /** Returns the syntax of a complete table, or empty if the separator is ambiguous. */
-    static Optional<CsvSyntax> detect(String text, Header header) {
-        var detector = new CsvDetector(header);
-        int at = 0;
-        while (at < text.length() && detector.add(text.charAt(at))) {
-            at++;
+    /** Returns whether more rows would not change the result. */
+    boolean isCertain() {
+        if ((rows > 0 && hasHeaderOfOneColumn()) || (rows >= TIE_ROWS && isTied())) {
+            return true;
         }
-        return detector.finish();
-    }
-
-    /** Adds a character to the sample. Returns whether more are needed. */
-    boolean add(char c) {
-        sample.append(c);
-        int rows = Integer.MAX_VALUE;
-        for (Candidate candidate : candidates) {
-            candidate.add(c);
-            rows = Math.min(rows, candidate.rows);
-        }
-        return sample.length() < MAX_SAMPLE_BYTES && !(CsvSyntax.isLineEnd(c) && isEnough(rows));
+        List<Candidate> regular = regularCandidates();
+        return rows >= SAMPLE_ROWS ? syntax().isPresent() : rows > 1 && regular.size() == 1 && isTrusted(regular.getFirst());
     }
 
     /** Returns whether the rows so far allow a decision, even if more rows would give a better one. */
     boolean canDecide() {
-        return candidates.stream().allMatch(candidate -> candidate.rows > 0) && choose().isPresent();
+        return candidates.stream().allMatch(candidate -> candidate.rows > 0 && !candidate.startsWithOpenQuote) && syntax().isPresent();
     }
 
-    /** Finishes sampling and returns the detected syntax, or empty if it is ambiguous. */
-    Optional<CsvSyntax> finish() {
-        if (hasSeparatorLine()) {
-            return Optional.of(new CsvSyntax(sample.charAt(SEPARATOR_LINE.length())));
+    /** Returns whether the table has no header, and several separators split the sampled rows evenly. */
+    boolean isTied() {
+        return !header.isPresent() && regularCandidates().size() > 1;
+    }
+
+    /** Returns the detected syntax, or empty if it is ambiguous. */
+    Optional<CsvSyntax> syntax() {
+        if (hasHeaderOfOneColumn()) {
+            return Optional.of(CsvSyntax.ONE_COLUMN);
         }
         for (Candidate candidate : candidates) {
-            boolean isTruncated = sample.length() >= MAX_SAMPLE_BYTES || candidate.scanner.isInQuotes();
-            if (candidate.rows == 0 || !isTruncated) {
-                candidate.endRow();
-            }
             if (candidate.rows == 0) {
                 return Optional.of(candidate.syntax); // there are only empty rows
             }
         }
-        return choose();
-    }
-
-    /** Returns the sampled text, excluding any {@code sep=} line. */
-    String sampledRows() {
-        return hasSeparatorLine() ? "" : sample.toString();
-    }
-
-    boolean hasSeparatorLine() {
-        int end = SEPARATOR_LINE.length() + 1;
-        return sample.length() == end + 1 && sample.indexOf(SEPARATOR_LINE) == 0 && CsvSyntax.isLineEnd(sample.charAt(end));
-    }
-
-    private boolean isEnough(int rows) {
-        if (hasSeparatorLine() || (rows > 0 && header.isPresent() && startsWithOneColumn())) {
-            return true;
-        }
-        List<Candidate> regular = regularCandidates();
-        return rows >= SAMPLE_ROWS ? choose().isPresent() : rows > 1 && regular.size() == 1 && isTrusted(regular.getFirst());
-    }
-
-    private Optional<CsvSyntax> choose() {
-        if (header.isPresent() && startsWithOneColumn()) {
-            return Optional.of(CsvSyntax.ONE_COLUMN);
-        }
-        List<Candidate> regular = regularCandidates();
-        List<Candidate> possible = regular.isEmpty() ? candidates.stream().filter(candidate -> candidate.maxWidth > 1).toList() : regular;
+        List<Candidate> possible = possibleCandidates();
         if (possible.size() != 1) {
             return possible.isEmpty() ? Optional.of(CsvSyntax.COMMA) : Optional.empty();
         }
@@ -101,8 +69,28 @@ final class CsvDetector {
         return Optional.of(2 * only.splitRows > only.rows || isTrusted(only) ? only.syntax : CsvSyntax.COMMA);
     }
 
-    private boolean startsWithOneColumn() {
-        return candidates.stream().allMatch(candidate -> candidate.firstWidth == 1);
+    /** Returns the error for an ambiguous separator. */
+    InputException ambiguity() {
+        return new InputException("cannot detect the column separator; specify it with "
+                + String.join(" or ", possibleCandidates().stream().map(candidate -> candidate.syntax.option()).toList())
+                + ", or omit --csv for a plain list");
+    }
+
+    private boolean addRow() {
+        boolean hasRow = false;
+        for (Candidate candidate : candidates) {
+            hasRow |= candidate.addRow();
+        }
+        return hasRow;
+    }
+
+    private boolean hasHeaderOfOneColumn() {
+        return header.isPresent() && candidates.stream().allMatch(candidate -> candidate.firstWidth == 1);
+    }
+
+    private List<Candidate> possibleCandidates() {
+        List<Candidate> regular = regularCandidates();
+        return regular.isEmpty() ? candidates.stream().filter(candidate -> candidate.maxWidth > 1).toList() : regular;
     }
 
     private List<Candidate> regularCandidates() {
@@ -117,46 +105,38 @@ final class CsvDetector {
     private static final class Candidate {
 
         private final CsvSyntax syntax;
-        private final CsvSyntax.Scanner scanner;
+        private final CsvRows unread;
         private int rows;
         private int splitRows;
         private int firstWidth;
         private int minWidth = Integer.MAX_VALUE;
         private int maxWidth;
         private boolean hasStrayQuote;
+        private boolean startsWithOpenQuote;
 
-        // The current row.
-        private int width = 1;
-        private boolean hasContent;
-        private boolean isAfterQuote;
-
-        Candidate(CsvSyntax syntax) {
+        Candidate(String text, CsvSyntax syntax) {
             this.syntax = syntax;
-            this.scanner = syntax.new Scanner();
+            this.unread = new CsvRows(text, syntax);
         }
 
-        void add(char c) {
-            Kind kind = scanner.next(c);
-            hasStrayQuote |= kind == Kind.TEXT && !scanner.isInQuotes() && (isAfterQuote || c == '"');
-            hasContent |= kind.isContent(c);
-            isAfterQuote = kind == Kind.QUOTE;
-            if (kind == Kind.FIELD_END) {
-                width++;
-            } else if (kind == Kind.RECORD_END) {
-                endRow();
+        /** Counts the next nonempty row. Returns false if the sample has no more whole rows. */
+        boolean addRow() {
+            Row row = unread.next();
+            while (row != null && row.isBlank()) {
+                row = unread.next();
             }
-        }
-
-        void endRow() {
-            if (hasContent) {
-                firstWidth = rows == 0 ? width : firstWidth;
-                minWidth = Math.min(minWidth, width);
-                maxWidth = Math.max(maxWidth, width);
-                splitRows += width > 1 ? 1 : 0;
-                rows++;
+            if (row == null || (row.ending() == Ending.OPEN_QUOTE && rows > 0)) {
+                return false;
             }
-            width = 1;
-            hasContent = false;
+            int width = row.fields().size();
+            firstWidth = rows == 0 ? width : firstWidth;
+            minWidth = Math.min(minWidth, width);
+            maxWidth = Math.max(maxWidth, width);
+            splitRows += width > 1 ? 1 : 0;
+            rows++;
+            hasStrayQuote |= row.hasStrayQuote() || row.ending() == Ending.TEXT_AFTER_QUOTE;
+            startsWithOpenQuote = row.ending() == Ending.OPEN_QUOTE;
+            return !startsWithOpenQuote;
         }
 
         /** Returns whether all rows have the same number of fields (at least two), and quotes enclose only whole fields. */

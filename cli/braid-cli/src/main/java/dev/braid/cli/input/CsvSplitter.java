@@ -1,7 +1,8 @@
 package dev.braid.cli.input;
 
-import dev.braid.cli.text.Bytes;
-import java.util.List;
+import dev.braid.cli.input.CsvRows.Row;
+import dev.braid.cli.text.PackedList;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -16,18 +17,26 @@ final class CsvSplitter {
         this.mayWarn = given.isEmpty() && !header.isPresent(); // a header leaves no doubt about the number of columns
     }
 
-    Job split(Job row, CsvSyntax syntax) {
-        String text = row.content().latin1();
-        List<Bytes> fields = syntax.fields(text);
-        mayWarn &= fields.size() == 1;
+    /** @throws InputException if the job's content is not one valid row */
+    Job split(Job job, CsvSyntax syntax) {
+        String text = job.content().latin1() + "\n";
+        var rows = new CsvRows(text, syntax);
+        Row row = Objects.requireNonNull(rows.next());
+        String problem = rows.next() == null ? row.problem() : "has a line break outside quotes; enclose the field in quotes";
+        if (!problem.isEmpty()) {
+            throw new InputException(job.toShortString() + " " + problem);
+        }
+        mayWarn &= row.fields().size() == 1;
         if (mayWarn) {
-            CsvSyntax.USUAL.stream().filter(other -> other.fields(text).size() > 1).findFirst().ifPresent(other -> {
+            CsvSyntax.USUAL.stream().filter(other -> splits(other, text)).findFirst().ifPresent(other -> {
                 mayWarn = false;
-                String shown = other.separator() == '\t' ? "'\\t'" : "'" + other.separator() + "'";
-                warn.accept(row + " is read as one column, because not every row contains " + shown
-                        + "; to split it, use --colsep " + shown);
+                warn.accept(job + " is read as one column, because not every row contains a separator; to split it, use " + other.option());
             });
         }
-        return row.withArguments(fields);
+        return job.withArguments(PackedList.of(row.fields()));
+    }
+
+    private static boolean splits(CsvSyntax syntax, String text) {
+        return text.indexOf(syntax.separator()) >= 0 && Objects.requireNonNull(new CsvRows(text, syntax).next()).fields().size() > 1;
     }
 }

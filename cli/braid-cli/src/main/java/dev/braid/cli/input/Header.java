@@ -38,6 +38,7 @@ public enum Header {
     private static String readLine(InputStream in) throws IOException {
         var line = new StringBuilder();
         for (int b = in.read(); b >= 0; b = in.read()) {
+            Limits.checkLeadingLine(line.length());
             line.append((char) b);
             if (b == '\n') {
                 break;

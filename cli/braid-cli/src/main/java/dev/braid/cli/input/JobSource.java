@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * combine jobs from several inputs ({@link CrossProductSource}), split a job into words ({@link WordSource}), or group consecutive jobs
  * into a {@link Batch}. Only the jobs from the last source in the chain are run.
  *
- * <p>Only one thread at a time, the <i>consumer thread</i>, may call {@link #next}, {@link #isReady} and {@link #lastGap}. The other
- * methods are thread-safe.
+ * <p>Only one thread at a time, the <i>consumer thread</i>, may call {@link #next}, {@link #isReady}, {@link #lastGap} and
+ * {@link #isBeforeGap}. The other methods are thread-safe.
  */
 public interface JobSource {
 
@@ -30,6 +30,14 @@ public interface JobSource {
     /** Returns how many empty lines the last call of {@link #next} skipped. Must be called by the consumer thread. */
     default long lastGap() {
         return 0;
+    }
+
+    /**
+     * Returns true only if the next line is empty. May block until that line starts, whereas {@link #next} would wait for the line after
+     * it. Must be called by the consumer thread.
+     */
+    default boolean isBeforeGap() {
+        return false;
     }
 
     /** Returns the number of jobs known so far, excluding skipped lines. */

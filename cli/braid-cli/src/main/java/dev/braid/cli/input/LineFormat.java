@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** How an input is split into lines, and a line into arguments. */
 public sealed interface LineFormat {
@@ -46,12 +46,12 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
-            return new MappedSource(new StreamSource(in, separator, header, InputGuard.of(in)), new Splitter(column, warn)::split);
+            return new ColumnSource(new StreamSource(in, separator, header, InputGuard.of(in)), column, warn);
         }
 
         @Override
         public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
-            return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
+            return new ColumnSource(ListSource.of(lines), column, warn);
         }
 
         /** Marks a row of only tabs and spaces as an {@linkplain Job#isEmptyRow empty row}, provided that the columns are tab-separated. */
@@ -59,6 +59,24 @@ public sealed interface LineFormat {
             String text = row.content().latin1();
             boolean isEmpty = text.isBlank() && separator.isText() && column.matcher("\t").matches();
             return isEmpty ? row.asEmptyRow() : row;
+        }
+
+        /** Returns whether quotes in a column can be leftovers of the separator, as with {@code '","'}. */
+        public boolean handlesQuotes() {
+            return column.pattern().contains("\"");
+        }
+
+        /** Returns the options that split a row at the same separator, except inside quotes. */
+        public String quotingOptions(Job row) {
+            Matcher first = column.matcher(row.content().latin1());
+            String found = first.find() ? first.group() : "";
+            if (found.isBlank() && column.matcher("  ").matches()) {
+                return "-L 1 --split-words instead of --colsep";
+            }
+            String text = found.isBlank() ? found : found.strip();
+            return text.length() == 1
+                    ? "--csv " + new CsvSyntax(text.charAt(0)).option()
+                    : "--csv, after changing the separator to a single character";
         }
     }
 
@@ -77,7 +95,7 @@ public sealed interface LineFormat {
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             InputGuard guard = InputGuard.of(in);
-            var records = new CsvStream(new TextStream(in), this, header, guard);
+            var records = new CsvStream(new TextStream(in, Separator.Mode.RECORDS), this, header, guard);
             var splitter = new CsvSplitter(syntax, header, warn);
             var rows = new StreamSource(records, CsvStream.RECORD_END, Header.NONE, guard);
             return new MappedSource(rows, row -> splitter.split(row, records.syntax()));
@@ -85,32 +103,17 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
-            String text = lines.stream().map(Bytes::latin1).collect(Collectors.joining("\n"));
-            CsvSyntax found = syntax.or(() -> CsvDetector.detect(text, header)).orElse(CsvSyntax.COMMA);
+            CsvSyntax found = syntax.orElseGet(() -> detect(lines, header));
             var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(ListSource.of(lines), row -> splitter.split(row, found));
         }
-    }
 
-    /** Splits lines into columns. Not thread-safe. */
-    final class Splitter {
-
-        private final Pattern column;
-        private final Consumer<String> warn;
-        private boolean hasWarned;
-
-        private Splitter(Pattern column, Consumer<String> warn) {
-            this.column = column;
-            this.warn = warn;
-        }
-
-        private Job split(Job row) {
-            List<Bytes> columns = Stream.of(column.split(row.content().latin1(), -1)).map(String::strip).map(Bytes::new).toList();
-            if (!hasWarned && columns.size() > 1 && columns.stream().anyMatch(text -> text.latin1().startsWith("\""))) {
-                hasWarned = true;
-                warn.accept(row + " has quoted columns, but --colsep ignores quotes; to parse them as CSV, add --csv");
+        private static CsvSyntax detect(List<Bytes> lines, Header header) {
+            var detector = new CsvDetector(lines.stream().map(line -> line.latin1() + "\n").collect(Collectors.joining()), header);
+            if (detector.isTied()) {
+                throw detector.ambiguity();
             }
-            return row.withArguments(columns);
+            return detector.syntax().orElse(CsvSyntax.COMMA);
         }
     }
 }

@@ -53,6 +53,11 @@ public final class MappedSource extends DerivedSource {
     }
 
     @Override
+    public boolean isBeforeGap() {
+        return ready.isEmpty() && source.isBeforeGap();
+    }
+
+    @Override
     public long jobCount() {
         return source.jobCount() - skippedCount.get();
     }

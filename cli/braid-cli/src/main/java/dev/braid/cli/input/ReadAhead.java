@@ -35,7 +35,7 @@ final class ReadAhead<T> {
         Thread.ofPlatform().daemon().name("braid-input").start(() -> {
             try {
                 reader.run();
-            } catch (TruncatedInputException e) {
+            } catch (InputException e) {
                 finishWith(e);
             } catch (RuntimeException | Error e) {
                 finish("the input could not be read: " + e); // otherwise the run would wait forever

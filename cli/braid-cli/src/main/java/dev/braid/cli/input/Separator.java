@@ -19,7 +19,7 @@ public record Separator(byte character, Mode mode) {
         TEXT_WITH_CR_FALLBACK
     }
 
-    boolean isText() {
+    public boolean isText() {
         return mode == Mode.TEXT || mode == Mode.TEXT_WITH_CR_FALLBACK;
     }
 }

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamSource implements JobSource {
 
-    /** An upper bound on the length of a command-line argument on any system. */
-    static final int MAX_LINE_BYTES = 2 << 20;
-
     /** The number of bytes of an overlong line that are kept for error messages. */
     private static final int SHOWN_BYTES = 1_000;
 
@@ -39,6 +36,7 @@ public final class StreamSource implements JobSource {
 
     private final Separator separator;
     private final InputGuard guard;
+    private final long maxScannedBytes;
 
     private final ReadAhead<Chunk> ahead = new ReadAhead<>(MAX_BUFFERED_BYTES);
 
@@ -54,19 +52,27 @@ public final class StreamSource implements JobSource {
     private long number;
     private long lastGap;
 
+    /** Whether reading has stopped in the middle of a line, whose rest must not be taken for another line. */
+    private boolean isAbandoned;
+
     /**
-     * Starts reading.
+     * Starts reading a file that Braid has written, such as a job log. Unlike in the input of a run, no line is too long to be skipped.
      *
      * @param separator the line delimiter, which is optional after the last line
      */
     public StreamSource(InputStream in, Separator separator) {
-        this(in, separator, Header.NONE, InputGuard.NONE);
+        this(in, separator, Header.NONE, InputGuard.NONE, Long.MAX_VALUE);
     }
 
     /** Starts reading. A skipped first line is neither counted nor numbered. A header is returned like any other line. */
     StreamSource(InputStream in, Separator separator, Header header, InputGuard guard) {
+        this(in, separator, header, guard, Limits.MAX_SCANNED_BYTES);
+    }
+
+    private StreamSource(InputStream in, Separator separator, Header header, InputGuard guard, long maxScannedBytes) {
         this.separator = separator;
         this.guard = guard;
+        this.maxScannedBytes = maxScannedBytes;
         InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
         ahead.start(() -> read(lines, header));
     }
@@ -102,7 +108,9 @@ public final class StreamSource implements JobSource {
     /** Discards a line, even an empty one. Returns false if the input has ended. */
     private boolean skipLine(InputStream in) throws IOException {
         int b;
+        long length = 0;
         do {
+            Limits.checkLeadingLine(length++);
             b = in.read();
         } while (b >= 0 && (byte) b != separator.character());
         return b >= 0;
@@ -154,7 +162,7 @@ public final class StreamSource implements JobSource {
 
     @Override
     public @Nullable Job next() {
-        Job line = line();
+        Job line = isAbandoned ? null : line();
         for (lastGap = 0; line != null && separator.mode() != Separator.Mode.BINARY && line.content().latin1().isEmpty(); line = line()) {
             lastGap++;
             number -= separator.isText() ? 0 : 1;
@@ -165,6 +173,14 @@ public final class StreamSource implements JobSource {
     @Override
     public long lastGap() {
         return lastGap;
+    }
+
+    @Override
+    public boolean isBeforeGap() {
+        Chunk current = currentChunk();
+        return current != null
+                && separator.mode() != Separator.Mode.BINARY
+                && current.latin1().charAt(position) == Byte.toUnsignedInt(separator.character());
     }
 
     @Override
@@ -200,11 +216,16 @@ public final class StreamSource implements JobSource {
             if (end >= 0 && length == part.length()) {
                 return line(part, length, readAt);
             }
-            if (length <= MAX_LINE_BYTES) {
+            if (length <= Limits.MAX_LINE_BYTES) {
                 partial.append(part);
             } else {
                 partial.setLength(SHOWN_BYTES);
                 partial.trimToSize();
+            }
+            if (length > maxScannedBytes) {
+                isAbandoned = true;
+                throw new InputException(new Job(number + 1, new Bytes(partial.toString()), readAt).toShortString() + " "
+                        + Limits.endlessLine() + "; check the input's line endings, or use --pipe to pass data on standard input" + hint());
             }
             if (end >= 0) {
                 return line(partial.toString(), length, readAt);
@@ -214,7 +235,7 @@ public final class StreamSource implements JobSource {
 
     private Job line(String latin1, long length, Instant readAt) {
         String lineProblem = "";
-        if (length > MAX_LINE_BYTES) {
+        if (length > Limits.MAX_LINE_BYTES) {
             lineProblem = String.format(Locale.ROOT, "the line is too long for a command line (%,d bytes)", length) + hint();
         } else if (latin1.indexOf('\0') >= 0) {
             lineProblem = "the line contains a NUL byte, which is not allowed in an argument"

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Normalizes a text file to UTF-8 lines. Removes carriage returns before newlines. Also removes a byte order mark from the start of any
- * line, since concatenated files can contain several. Converts text that starts with a UTF-16 byte order mark. All other bytes are
- * unchanged. Not thread-safe.
+ * Normalizes a text file to UTF-8 lines. Removes carriage returns before newlines, except from CSV records, where they may be part of a
+ * field. Also removes a byte order mark from the start of any line, since concatenated files can contain several. Converts text that starts
+ * with a UTF-16 byte order mark. All other bytes are unchanged. Not thread-safe.
  */
 public final class TextStream extends ChunkStream {
 
@@ -77,7 +77,7 @@ public final class TextStream extends ChunkStream {
     private int compact(int decidedLength, int availableLength) {
         int keptLength = 0;
         for (int at = 0; at < decidedLength; at++) {
-            if (buffer[at] == '\r' && (at + 1 == availableLength || buffer[at + 1] == '\n')) {
+            if (buffer[at] == '\r' && (at + 1 == availableLength || (buffer[at + 1] == '\n' && mode != Separator.Mode.RECORDS))) {
                 continue;
             }
             if (isAtLineStart && at + BOM.length <= availableLength && Arrays.equals(buffer, at, at + BOM.length, BOM, 0, BOM.length)) {

@@ -3,6 +3,7 @@ package dev.braid.cli.plan;
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.CsvSyntax;
+import dev.braid.cli.input.GapCheck;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.Separator;
@@ -95,9 +96,16 @@ final class SourceParser {
         boolean needsNames = Bytes.join(args.operands()).latin1().matches("(?s).*(?<!\\$)\\{[A-Za-z_\\x80-\\xff].*");
         Sources sources = new Sources(
                 parts, format(args), header, needsNames, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs),
-                GroupingParser.parse(args, parts, console));
+                GroupingParser.parse(args, parts, console), gapScope(args));
         validate(sources, args);
         return sources;
+    }
+
+    /** With {@code -N}, the inputs of a group belong together. The other counts come from xargs, which skips empty lines. */
+    private static GapCheck.Scope gapScope(CommandArguments args) {
+        boolean hasRecords = !args.has(RunOption.MAX_LINES)
+                && args.last(RunOption.MAX_ARGS).filter(given -> given.name().equals("-N") || given.name().contains("replace")).isPresent();
+        return hasRecords ? GapCheck.Scope.ALL_GROUPS : GapCheck.Scope.GROUPS_WITH_POSITIONS;
     }
 
     private static Origin file(Bytes name) {
@@ -159,15 +167,21 @@ final class SourceParser {
     private static LineFormat format(CommandArguments args) throws UsageException {
         Optional<GivenOption> column = args.last(RunOption.COLSEP);
         if (args.has(RunOption.CSV)) {
-            Optional<CsvSyntax> syntax = column.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new CsvSyntax(character(column.get(), "must be a single character with --csv, such as ';' or '\\t'")));
+            Optional<CsvSyntax> syntax = column.isEmpty() ? Optional.empty() : Optional.of(csvSyntax(column.get()));
             return new LineFormat.Table(syntax, args.has(RunOption.LINK));
         }
         if (column.isPresent()) {
             return new LineFormat.Columns(separator(args), columnPattern(column.get()));
         }
         return args.has(RunOption.HEADER) ? new LineFormat.Columns(separator(args), TAB) : new LineFormat.Whole(separator(args));
+    }
+
+    private static CsvSyntax csvSyntax(GivenOption given) throws UsageException {
+        char separator = character(given, "must be a single character with --csv, such as ';' or '\\t'");
+        if (!CsvSyntax.isSeparator(separator)) {
+            throw given.invalid("a quote or a line break cannot separate CSV fields; omit --csv");
+        }
+        return new CsvSyntax(separator);
     }
 
     private static Pattern columnPattern(GivenOption given) throws UsageException {

@@ -2,6 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.Console;
 import dev.braid.cli.input.CrossProductSource;
+import dev.braid.cli.input.GapCheck;
 import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.HeaderSource;
@@ -30,10 +31,11 @@ import java.util.function.Consumer;
  * @param needsNames whether the command may use column names. If not, a first row of only tabs is a header of unnamed columns
  * @param isLinked whether the parts are zipped, with shorter parts wrapping around ({@code --link})
  * @param blocks present if the input is split into blocks that jobs read from standard input; there is then only one part
+ * @param gapScope the groups in which an empty line is an error
  */
 public record Sources(
         List<Part> parts, LineFormat format, Header header, boolean needsNames, boolean isLinked, Optional<Blocks> blocks,
-        Grouping grouping) {
+        Grouping grouping, GapCheck.Scope gapScope) {
 
     /** Standard input, a file, or arguments. */
     sealed interface Origin {
@@ -87,6 +89,18 @@ public record Sources(
         return format instanceof LineFormat.Whole && blocks.isEmpty() ? parts.size() : Integer.MAX_VALUE;
     }
 
+    /** Returns whether lines are split into columns or, with {@code -L}, into words. */
+    public boolean hasColumns() {
+        return blocks.isEmpty() && (!(format instanceof LineFormat.Whole) || grouping.splitting() == Grouping.Splitting.LINES_OF_WORDS);
+    }
+
+    /** Returns whether the input is a table as spreadsheets export it. Other columns may hold any bytes, such as file names from find. */
+    public boolean isTextTable() {
+        boolean hasFile = parts.stream().anyMatch(part -> !(part.origin() instanceof Origin.Arguments));
+        return format instanceof LineFormat.Table
+                || (format instanceof LineFormat.Columns columns && columns.separator().isText() && header.isPresent() && hasFile);
+    }
+
     /** Returns the names of the files that lines are read from. */
     List<Bytes> files() {
         return parts.stream()
@@ -122,6 +136,9 @@ public record Sources(
                 lines = new MappedSource(lines, row -> row.number() == 1 && keepsFirstRow ? row : columns.markIfEmpty(row));
             }
             JobSource source = header.isPresent() ? new HeaderSource(lines) : lines;
+            if (header.isPresent() && i < parts.size() - 1) {
+                source = new MappedSource(source, HeaderSource::aligned);
+            }
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);
         }
         return isLinked && groups.size() > 1

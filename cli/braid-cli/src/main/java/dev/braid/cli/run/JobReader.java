@@ -33,6 +33,9 @@ final class JobReader {
     private final RecordFiles files;
     private final JobSource inputs;
 
+    /** Null if the input is a plain list. */
+    private final @Nullable RowCheck rows;
+
     /** The number of inputs in the jobs that an earlier run completed. Written by the consumer thread. */
     private final AtomicLong doneInputs = new AtomicLong();
 
@@ -46,20 +49,22 @@ final class JobReader {
         this.command = command;
         this.files = files;
         JobSource source = options.sources().open(console, pipes, warn);
+        this.rows = options.sources().hasColumns() ? new RowCheck(options) : null;
         this.inputs = options.sources().blocks().isPresent() ? source : readInputs(source, warn);
     }
 
-    private JobSource readInputs(JobSource source, Consumer<String> warn) {
+    private JobSource readInputs(JobSource lines, Consumer<String> warn) {
         if (grouping.splitting() != Grouping.Splitting.NONE) {
-            return new WordSource(source, grouping.splitting());
+            return new WordSource(lines, grouping.splitting());
         }
+        long logged = files.loggedBatches().lastInput();
         boolean hasGroups = grouping.size() > 1 && grouping.size() != Grouping.AS_MANY_AS_FIT;
-        var gaps = new GapCheck(hasGroups ? grouping.size() : 1, files.loggedBatches().lastInput(), command::usesPositions);
-        var ambiguity = new AmbiguityCheck(grouping.ambiguity(), files.loggedBatches().lastInput(), command::namesFile, warn);
+        GapCheck.Scope scope = options.sources().gapScope();
+        JobSource source = hasGroups ? new GapCheck(lines, grouping.size(), scope, logged, command::usesPositions) : lines;
+        var ambiguity = new AmbiguityCheck(grouping.ambiguity(), logged, command::namesFile, warn);
         return new MappedSource(source, input -> {
-            gaps.check(input, source.lastGap());
             ambiguity.check(input);
-            return input;
+            return rows == null ? input : rows.checkInput(input);
         }, () -> (hasGroups || options.sources().parts().size() > 1) && source.isReady());
     }
 
@@ -90,7 +95,8 @@ final class JobReader {
         }
         // A run that halts on success needs only one result, so its jobs may share an output file.
         sharedOutput = options.halt().event() == Event.SUCCESS ? Optional.empty() : command.sharedOutput(job);
-        return command.checkText(options.output().tagString(), command.check(job));
+        Job fitted = rows != null && job.batch().isPresent() ? rows.checkGroup(job) : job;
+        return command.checkText(options.output().tagString(), command.check(fitted));
     }
 
     private boolean isDone(Job job) {

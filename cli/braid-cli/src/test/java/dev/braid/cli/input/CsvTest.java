@@ -53,21 +53,53 @@ class CsvTest {
         "$a;b,c\n1;2\n$ ~ ;"
     })
     void an_unambiguous_separator_is_detected(String text, char separator) {
-        assertThat(CsvDetector.detect(text, Header.NONE)).contains(new CsvSyntax(separator));
+        assertThat(new CsvDetector(text + "\n", Header.NONE).syntax()).contains(new CsvSyntax(separator));
     }
 
     @Test
     void an_ambiguous_separator_is_an_error_before_any_job_runs() {
-        assertThat(CsvDetector.detect("Liste, Stand 2020\nname;price\nx;1,5\n", Header.NONE)).isEmpty();
+        assertThat(new CsvDetector("Liste, Stand 2020\nname;price\nx;1,5\n", Header.NONE).syntax()).isEmpty();
         assertThatThrownBy(() -> read("1,5;2,5\n3,5;4,5\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("cannot detect the column separator; specify it, as in --colsep ';'");
+                .hasMessageContaining("cannot detect the column separator; specify it with --colsep ',' or --colsep ';'");
     }
 
     @Test
     void an_unterminated_quote_is_reported_with_its_line_number() {
         assertThatThrownBy(() -> read("a,b\n\"c\n\",d\n\"e,f\ng,h\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
-                .isInstanceOf(InputException.class).hasMessageContaining("unterminated quote on line 4");
+                .isInstanceOf(InputException.class).hasMessageContaining("line 4 (\"\"e,f\") has an unterminated quote");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r", "\r\r\n"})
+    void a_quoted_line_break_keeps_its_bytes(String lineBreak) {
+        String table = "id,text\r\n1,\"one" + lineBreak + "two" + lineBreak + "\"\r\n2,x\r\n";
+
+        assertThat(read(table.getBytes(StandardCharsets.UTF_8), Optional.empty()))
+                .containsExactly(List.of("id", "text"), List.of("1", "one" + lineBreak + "two" + lineBreak), List.of("2", "x"));
+    }
+
+    @Test
+    void a_job_keeps_the_text_of_its_row() {
+        var table = new ByteArrayInputStream(Bytes.of("a, \"b\"\"\"\r\"c\r\nd\",\r\r\ne,f").toArray());
+
+        assertThat(new Input(new LineFormat.Table(Optional.empty()).read(table, Header.NONE, _ -> {}))).toIterable()
+                .extracting(job -> job.content().text())
+                .containsExactly("a, \"b\"\"\"", "\"c\r\nd\",", "e,f");
+    }
+
+    @Test
+    void later_rows_do_not_break_a_tie_between_separators_without_a_header() {
+        String table = "June 9, 2021;409;Kim\n".repeat(5) + "June 2, 2021;402\n";
+
+        assertThatThrownBy(() -> read(table.getBytes(StandardCharsets.UTF_8), Optional.empty()))
+                .hasMessageContaining("specify it with --colsep ',' or --colsep ';'");
+        assertThat(new CsvDetector(table, Header.FIRST_LINE).syntax()).contains(CsvSyntax.COMMA);
+    }
+
+    @Test
+    void a_table_of_only_empty_rows_has_no_records() {
+        assertThat(read(";;\r\n;;\r\n".getBytes(StandardCharsets.UTF_8), Optional.empty())).isEmpty();
     }
 
     @Test
@@ -89,7 +121,7 @@ class CsvTest {
     }
 
     private static String text(Random random, int length) {
-        return random.ints(length, 0, 6).mapToObj(i -> String.valueOf("a\"\n;,é".charAt(i))).collect(Collectors.joining());
+        return random.ints(length, 0, 7).mapToObj(i -> String.valueOf("a\"\n\r;,é".charAt(i))).collect(Collectors.joining());
     }
 
     private static List<List<String>> read(byte[] file, Optional<CsvSyntax> syntax) {

@@ -64,7 +64,7 @@ class FormatDetectionTest {
 
     @Test
     void line_numbers_in_CSV_errors_account_for_CR_line_endings() {
-        assertThatThrownBy(() -> rows(TABLE, stream("a,b\rc,d\r\"e", 1))).hasMessageContaining("unterminated quote on line 3");
+        assertThatThrownBy(() -> rows(TABLE, stream("a,b\rc,d\r\"e", 1))).hasMessageStartingWith("line 3 (");
     }
 
     @Test
