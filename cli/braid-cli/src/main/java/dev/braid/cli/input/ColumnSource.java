@@ -1,7 +1,6 @@
 package dev.braid.cli.input;
 
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.PackedList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ final class ColumnSource extends DerivedSource {
         if (!hasWarned && columns.size() > 1 && row.content().latin1().indexOf('"') >= 0) {
             warnOfQuotes(row, columns);
         }
-        return row.withArguments(PackedList.of(columns));
+        return row.withArguments(columns);
     }
 
     private List<Bytes> split(Job row) {

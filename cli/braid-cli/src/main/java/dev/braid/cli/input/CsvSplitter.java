@@ -1,7 +1,6 @@
 package dev.braid.cli.input;
 
 import dev.braid.cli.input.CsvRows.Row;
-import dev.braid.cli.text.PackedList;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,7 +32,7 @@ final class CsvSplitter {
                 warn.accept(job + " is read as one column, because not every row contains a separator; to split it, use " + other.option());
             });
         }
-        return job.withArguments(PackedList.of(row.fields()));
+        return job.withArguments(row.fields());
     }
 
     private static boolean splits(CsvSyntax syntax, String text) {

@@ -14,8 +14,8 @@ final class Limits {
 
     static final int MAX_COLUMNS = 500_000;
 
-    /** How often a {@code --colsep} pattern may look at a character of one line. */
-    static final long MAX_MATCH_STEPS = 200_000_000;
+    /** How often a {@code --colsep} pattern may read characters while it splits one line. */
+    static final long MAX_MATCH_STEPS = 100_000_000;
 
     private Limits() {}
 

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /** Gives a job a {@linkplain Job#problem problem} if a column that its command uses is missing, cut inside quotes, or not UTF-8. */
 final class RowCheck {
 
+    /** Appears in decoded text in place of invalid bytes. Looking for it is much faster than validating every row. */
+    private static final char REPLACEMENT = '\ufffd';
+
     private final Function<Job, UsedColumns> usedColumns;
     private final Grouping grouping;
     private final boolean requiresUtf8;
@@ -89,7 +92,7 @@ final class RowCheck {
     }
 
     private String invalidText(Job job, UsedColumns used) {
-        if (!requiresUtf8 || job.content().isText()) {
+        if (!requiresUtf8 || job.content().text().indexOf(REPLACEMENT) < 0) {
             return "";
         }
         List<Bytes> columns = job.arguments();
