@@ -67,7 +67,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             skipped. Input with no LF in its first 2 MB is split at CR, except with -0, -d or --pipe. With :::, -0 or
                             a -d other than newline, every byte is preserved, and empty lines are kept. A job fails if its line
                             contains NUL or is too long for an argument. An empty line is an error if its partner in a paired list is not
-                            empty, or if it falls inside a group of inputs whose command uses positions such as {1}."""),
+                            empty, or if it could shift a group of inputs that uses -N or positions such as {1}."""),
                     new Heading("Several inputs per job"),
                     Definitions.ofOptions(Section.BATCHES.options()),
                     new Paragraph("""

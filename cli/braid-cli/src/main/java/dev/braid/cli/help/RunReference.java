@@ -64,8 +64,9 @@ final class RunReference {
     private static final List<Part> INPUT = List.of(
             new Heading("Empty lines"),
             new Paragraph("""
-                    An empty line between groups of inputs is skipped. Braid cannot distinguish it from an empty first value, so use
-                    columns or -0 if values may be missing. With --split-words, an empty line inside a group is not an error."""),
+                    With -N or positions such as {1}, an empty line inside a group is an error. An empty line before a group could be
+                    its first value, so that group runs only once another empty line or the end of the input follows it. Use columns
+                    or -0 if values may be empty. With --split-words, empty lines are always skipped."""),
             new Paragraph("""
                     Empty lines at the end of a file are ignored. With --link, they are an error if they pad a list to at least the
                     length of the longest one. --link skips empty lines between complete rotations of the shorter lists."""),
@@ -73,6 +74,23 @@ final class RunReference {
                     Where tabs separate columns, a row of only tabs or spaces is skipped, but keeps its number and its place in a group.
                     In paired lists, it runs with its partner. As the first row, it counts as the --header unless the command uses
                     column names."""),
+            new Heading("Columns"),
+            new Paragraph("""
+                    A row fails without running if it has a nonempty value beyond the header, or lacks a column that the command, --wd
+                    or --tagstring uses. If other values follow it in a job, it must have all the header's columns. Without --csv, it
+                    also fails if a used column is part of a quoted value that contains the separator, or is counted across one,
+                    unless you pass -q or the pattern contains a quote."""),
+            new Paragraph("""
+                    With --csv, and in a text file with --header, a row fails if a used value is not valid UTF-8. A quoting error in
+                    CSV stops the run, even with --keep-going."""),
+            new Heading("Input limits"),
+            Definitions.of(
+                    new Definition("a line", """
+                            its job fails beyond 2 MB, and the run stops if the line has no end within 32 MB. With --pipe, only the
+                            second limit applies, and only to a header or a skipped line"""),
+                    new Definition("a CSV row", "the run stops beyond 2 MB, including quoted line breaks"),
+                    new Definition("columns", "the run stops beyond 500,000 in a row"),
+                    new Definition("a --colsep pattern", "the run stops if one line takes 100 million steps or overflows the stack")),
             new Heading("Grouping rules"),
             new Paragraph("""
                     A job with several inputs fails and is retried as a whole, and error messages give its range of lines. A command

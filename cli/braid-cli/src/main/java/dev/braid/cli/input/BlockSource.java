@@ -1,6 +1,7 @@
 package dev.braid.cli.input;
 
 import dev.braid.cli.text.Bytes;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -39,7 +40,7 @@ public final class BlockSource implements JobSource {
         this.guard = InputGuard.of(in);
         this.cutter = cutter;
         this.pool = pool;
-        ahead.start(() -> read(in, header));
+        ahead.start(() -> read(header == Header.NONE ? in : new BufferedInputStream(in), header)); // a header is read byte by byte
     }
 
     private void read(InputStream in, Header first) {

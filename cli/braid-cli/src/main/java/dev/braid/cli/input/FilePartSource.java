@@ -2,6 +2,7 @@ package dev.braid.cli.input;
 
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.text.Bytes;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,9 @@ public final class FilePartSource implements JobSource {
             if (!in.isRegular() || (fileSize == 0 && in.read() >= 0)) {
                 throw new IOException("not a regular file of known size; use --pipe instead");
             }
-            long skipped = header.skip(in);
-            this.header = new Bytes(header.read(in));
+            var start = new BufferedInputStream(in);
+            long skipped = header.skip(start);
+            this.header = new Bytes(header.read(start));
             this.position = skipped + this.header.latin1().length();
         }
         this.partSize = parts.of(fileSize);

@@ -88,7 +88,7 @@ class JobSourcesTest {
 
     @Test
     void quoted_columns_cause_one_warning() {
-        columns(new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(";")), "a\nb;\"c;d\"\n\"e\";f\n");
+        columns(new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(";")), "a\nb;\"c d\"\n\"e\";f\n");
 
         assertThat(warnings).hasSize(1).first().asString().startsWith("line 2 (").contains("has quoted columns").endsWith("add --csv");
     }

@@ -90,17 +90,6 @@ class CompatibilityTest {
     }
 
     @Test
-    void the_csv_option_parses_quoted_columns_but_colsep_splits_them_and_warns() throws UsageException {
-        String table = "\"Müller; Söhne\";\"1,5\"\n";
-
-        assertThat(Command.reading(table).run("--csv", "printf", "[%s]").out()).isEqualTo("[Müller; Söhne][1,5]");
-        assertThat(Command.reading(table).run("--colsep", ";", "printf", "[%s]")).satisfies(result -> {
-            assertThat(result.out()).isEqualTo("[\"Müller][Söhne\"][\"1,5\"]");
-            assertThat(result.err()).hasLineCount(1).contains("add --csv");
-        });
-    }
-
-    @Test
     void jobs_can_run_in_another_working_directory() throws Exception {
         Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("tool"), "#!/bin/sh\necho \"$1\"; pwd\n").toFile()
                 .setExecutable(true);
@@ -167,8 +156,8 @@ class CompatibilityTest {
 
     @Test
     void each_column_becomes_a_separate_argument() throws UsageException {
-        assertThat(Command.reading("a,b c\r\n\r\nd\n").run("--colsep", ",", "-j1", "printf", "[%s]", "{#}", "{2}", "{}").out())
-                .isEqualTo("[1][b c][a][b c][3][d]");
+        assertThat(Command.reading("a,b c\r\n\r\nd,\n").run("--colsep", ",", "-j1", "printf", "[%s]", "{#}", "{2}", "{}").out())
+                .isEqualTo("[1][b c][a][b c][3][][d][]");
         assertThat(Command.reading(" a b , c\t\n").run("-C", ",", "printf", "[%s]").out())
                 .as("columns must be trimmed").isEqualTo("[a b][c]");
         for (String blanks : new String[] {"\\s+", "[[:space:]]+", "[^[:alpha:]]+", "[&&\t ]+"}) {

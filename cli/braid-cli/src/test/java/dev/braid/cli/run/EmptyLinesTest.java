@@ -109,7 +109,7 @@ class EmptyLinesTest {
             -N2 echo {2} {1}               → ¶a¶x¶¶¶b¶y¶¶ → x a¶y b¶
             -N2 echo {1} {2}               → a¶x¶b¶¶      → a x¶b¶
             -n2 echo                       → a¶¶b¶c¶      → a b¶c¶
-            -N2 echo {#} {}                → a¶¶b¶c¶      → 1 a b¶2 c¶
+            -L2 echo {#} {}                → a¶¶b¶c¶      → 1 a b¶2 c¶
             -n2 --split-words echo {2} {1} → a¶¶b¶        → b a¶
             -N2 echo {1}{2} {3}{4} ::: x y → ¶a¶¶b¶       → ax ay¶bx by¶
             """)
@@ -149,7 +149,7 @@ class EmptyLinesTest {
             -C '\\t' 'echo {#} {1}' :::: A            → ⇥⇥␍¶ ⇥ ¶a⇥1¶⇥b      → 3 a¶4¶
             -C '\\t' echo {#} {1} {3} :::: A A        → a⇥1¶⇥¶b⇥2¶          → 1 a a¶3 a b¶7 b a¶9 b b¶
             -C '\\t' -X -j1 echo out/{} :::: A        → a¶⇥¶b¶              → out/a out/b¶
-            -C '\\t' -N2 'echo {#} out/{}' :::: A     → a¶⇥¶⇥¶⇥¶b¶c¶⇥¶      → 1 out/a¶3 out/b out/c¶
+            -C '\\t' -L2 'echo {#} out/{}' :::: A     → a¶⇥¶⇥¶⇥¶b¶c¶⇥¶      → 1 out/a¶3 out/b out/c¶
             -C '\\t' -N2 echo {1} {2} :::: A          → a¶b¶c¶⇥¶⇥¶          → a b¶c¶
             """)
     void a_row_of_only_tabs_or_spaces_is_skipped_without_renumbering_later_jobs(String args, String a, String out) throws Exception {
@@ -211,12 +211,13 @@ class EmptyLinesTest {
             List<String> input = new ArrayList<>();
             List<String> jobs = new ArrayList<>();
             boolean isComplete = true;
+            boolean hasSeparators = random.nextBoolean();
             for (int group = random.nextInt(4); group >= 0; group--) {
                 List<String> values = new ArrayList<>(List.of("first" + group));
                 values.addAll(values("g" + group + "v", size - 1, random));
                 isComplete &= !values.contains("");
                 input.addAll(values);
-                input.addAll(random.nextBoolean() ? List.of("") : List.of());
+                input.addAll(hasSeparators ? List.of("") : List.of());
                 jobs.add(("echo " + String.join(" ", values)).strip());
             }
             String placeholders = size == 2 ? "{1} {2}" : "{1} {2} {3}";
