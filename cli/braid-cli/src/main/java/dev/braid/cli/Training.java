@@ -41,6 +41,7 @@ public final class Training {
 
     private static final List<String> RUNS = List.of(
             "run -j 2 sh -c exit_0;_echo_$1 _ {}",
+            "run -I {} sh -c echo_{}",
             "run -j 2 --keep-going --progress plain --tag false",
             "run --jsonl --unordered --task-timeout 1m echo {} {#} {%}",
             "run --line-buffer --timeout 1m echo",

@@ -100,7 +100,7 @@ class ClusterIT {
                 """, ""));
     }
 
-    @Test void an_exported_function_causes_a_warning_and_the_suggested_fix_works() throws Exception {
+    @Test void an_exported_function_is_rejected_and_the_suggested_fix_works() throws Exception {
         String function = "greet() { echo hello $1; }; export -f greet; braid run --cluster $member ";
         String remedy = "\"$(declare -f greet); greet {}\"";
 

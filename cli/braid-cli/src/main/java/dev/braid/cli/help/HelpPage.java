@@ -24,17 +24,17 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Heading("Command"),
                     new Paragraph("""
                             COMMAND is a shell script if its first word contains whitespace or shell syntax, or is VAR=value, unless
-                            a program with that name exists. Any further words are appended to the script. Other commands run without
-                            a shell, except that bash calls an exported function if no program has the same name. Jobs have no
-                            terminal, and their standard input is empty unless you use --pipe or --pipe-part."""),
+                            a program with that name exists. Any further words are appended to the script. Other commands run
+                            without a shell, except that bash calls an exported function, even if a program has the same name. Jobs
+                            have no terminal, and their standard input is empty unless you use --pipe or --pipe-part."""),
                     new Paragraph("""
                             Without COMMAND, each input line is run as a script, by default with sh. Bash runs the lines that need it:
                             those with syntax such as {1..3}, &> or [[, with source, echo -e or an exported function, or with {1,2} in a
                             file name."""),
                     new Paragraph("""
-                            A command is rejected if a shell operator, or a placeholder that is left as text, would become a file that
-                            rm, mv, gzip or a similar program deletes or overwrites. The error shows the corrected command. Unless you
-                            pass -q, a run also stops if every job would replace the same file, as with tar czf FILE or sort -o FILE."""),
+                            Unless you pass -q, a command is rejected if an operator, a glob or a placeholder would be left as text
+                            by mistake, as in echo {} '>' {}.out. The error shows the corrected command. A run also stops if every
+                            job would replace the same file, as with tar czf FILE or sort -o FILE."""),
                     Definitions.ofOptions(Section.COMMAND.options()),
                     new Heading("Placeholders"),
                     Definitions.of(
@@ -50,11 +50,13 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             literal, as are most that follow $ or {, and numbers that follow ] or ), such as ${1} and [0-9]{2}."""),
                     new Paragraph("""
                             After @, a named column is replaced, and so is a numbered column that follows another column, as in
-                            {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. In Git's HEAD@{1} and in {}@{1}, {1} is literal."""),
+                            {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. In Git's HEAD@{1} and in {}@{1}, {1} is literal.
+                            root@{1} is rejected unless the command mentions git; use root@{}."""),
                     new Paragraph("""
-                            In a script, a placeholder yields exactly the input, whether it is bare or quoted, and the shell never parses
-                            the input as code. Code that you pass on to eval, sh -c, ssh or awk is not protected: a placeholder in it
-                            allows command injection."""),
+                            In a script, a placeholder yields exactly the input, whether it is bare or quoted, and the shell never
+                            parses the input as code. In shell code that you pass on to eval, sh -c or ssh, an input that would be
+                            split or interpreted fails its job. A placeholder in code for awk or another language allows
+                            command injection."""),
                     new Heading("Input"),
                     Definitions.of(
                             new Definition("::: LINE…", "use these arguments as the input lines"),
@@ -71,9 +73,9 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Heading("Several inputs per job"),
                     Definitions.ofOptions(Section.BATCHES.options()),
                     new Paragraph("""
-                            Each input is a separate argument: {} stands for all of them, and {1} and {2} for single ones. With -N, -L
-                            and -X, a word such as old/{}.bak is repeated for each input. With -n, --max-args and -m, the text around
-                            {} is attached only to the first and last input."""),
+                            Each input is a separate argument: {} stands for all of them, and {1} and {2} for single ones. With -N,
+                            -L and -X, a word such as old/{}.bak is repeated for each input. With -n, --max-args and -m, the text
+                            around {} is attached only to the first and last input, and is rejected if it looks like part of a path."""),
                     new Paragraph("""
                             With -n or -L, a line that has blanks and names no file is an error, or a warning if N is 1, because xargs
                             would split it. Add --split-words to split it, or -d '\\n' to keep it whole."""),

@@ -49,8 +49,10 @@ final class RunReference {
                     Without COMMAND, the braces in grep -E a{1,2} and in curl's URLs do not select bash, and stay literal if something
                     else on the line does. --dry-run shows the shell for each line."""),
             new Paragraph("""
-                    Outside scripts, braid warns once about text that seems meant for a shell. A glob next to a placeholder causes a
-                    warning only if it would have matched."""),
+                    Outside scripts, an operator is rejected if a command or a file follows it, and $(…) if it runs a command on the
+                    input. In a file that rm, mv, touch or a similar program writes, so are quotes, ~/ and a leading variable, and a
+                    glob that has matches fails its job. Where the program may expect such text, as in ssh {} uptime '|' wc, braid
+                    only warns."""),
             new Heading("Displayed commands"),
             new Paragraph("""
                     --dry-run, --verbose, the job log and the HTML report show each job as one line that you can paste into bash. A
@@ -94,9 +96,11 @@ final class RunReference {
             new Heading("Grouping rules"),
             new Paragraph("""
                     A job with several inputs fails and is retried as a whole, and error messages give its range of lines. A command
-                    is rejected if the extra inputs would be run as code, as in sh -c 'ls {}' or ssh {} uptime, although braid cannot
-                    detect every such case. With -n, --max-args and -m, text around {} is rejected for programs such as rm, unless
-                    you pass -q."""),
+                    is rejected if the extra inputs would be run as code, as in sh -c 'ls {}' or ssh {} uptime, although braid
+                    cannot detect every such case. With -n, --max-args and -m, text around {} is rejected if it has a slash or a
+                    file extension, or if a program such as rm or touch gets it. Text for echo and printf is exempt. With -X or -m,
+                    a job fails if placeholders such as {1} do not cover all its inputs. sh -c '… "$@"' is rejected without an
+                    argument for $0, such as _, because it would miss the first input."""),
             new Paragraph("""
                     A job gets fewer inputs if its command line would exceed 128 KB or the system's limit, which is assumed to be 1 MB
                     on a cluster. With more than 64 slots, this limit is lowered to save memory. Groups of up to 16 inputs from -n,
@@ -107,8 +111,8 @@ final class RunReference {
                     it finds one. Once the lines have proved to be file names, a missing file causes at most a warning, because a job
                     may have removed it."""),
             new Paragraph("""
-                    Without -n or -L, braid checks the first 100 lines with blanks, and warns only if each word names a file. Neither
-                    check applies with -0, -d, -I, ::: or columns."""),
+                    Without -n or -L, braid checks the first 100 lines with blanks, and warns only if each word names a file; for
+                    programs such as rm, that is an error. Neither check applies with -0, -d, -I, ::: or columns."""),
             new Heading("Truncated input"),
             new Paragraph("""
                     Once a stop signal has reached braid's process group, nothing that braid reads from a pipe afterward is run or logged.
@@ -251,8 +255,9 @@ final class RunReference {
                     other outputs. --dry-run does not check --joblog, --report or --trace."""),
             new Paragraph("""
                     If several jobs would replace the same regular file with tar, jar or sort -o, the run stops with status 1 before
-                    the first job starts (with --pipe or --pipe-part, before the second). This check does not cover scripts,
-                    --cluster, a --wd with placeholders, or other programs."""),
+                    the first job starts (with --pipe or --pipe-part, before the second). This check covers scripts whose other
+                    commands are as simple as echo, cat, gzip or rm. It does not cover --cluster, a --wd with placeholders, or other
+                    programs."""),
             new Paragraph("""
                     When braid checks whether a program such as rm would take a literal operator or placeholder for a file, it also
                     looks behind wrappers such as sudo and timeout."""));

@@ -52,12 +52,13 @@ public final class AmbiguityCheck {
         }
         String text = line.content().latin1();
         boolean hasBlanks = ambiguity != Ambiguity.WARN_OF_QUOTES && (text.contains(" ") || text.contains("\t"));
-        if (ambiguity == Ambiguity.WARN_OF_FILE_LISTS && !(hasBlanks && fileListChecks++ < MAX_FILE_LIST_CHECKS && wordsNameFiles(line))) {
+        boolean needsFileList = ambiguity == Ambiguity.WARN_OF_FILE_LISTS || ambiguity == Ambiguity.REFUSE_FILE_LISTS;
+        if (needsFileList && !(hasBlanks && fileListChecks++ < MAX_FILE_LIST_CHECKS && wordsNameFiles(line))) {
             return;
         }
         boolean isBelow = text.startsWith(directory);
         directory = isBelow ? directory : text.endsWith("/") ? text : text + "/";
-        boolean mayRefuse = hasBlanks && ambiguity == Ambiguity.REFUSE;
+        boolean mayRefuse = hasBlanks && (ambiguity == Ambiguity.REFUSE || ambiguity == Ambiguity.REFUSE_FILE_LISTS);
         boolean isSuspect = mayRefuse || (!hasWarned && (hasBlanks || hasQuotes(text)));
         if (linesToSkip-- > 0 || ((isSuspect || (isBelow && !isListOfNames)) && namesFile.test(line))) {
             isListOfNames |= hasBlanks || isBelow;

@@ -34,6 +34,8 @@ public record Grouping(int size, Expansion expansion, Splitting splitting, Ambig
         WARN_OF_QUOTES,
         /** Warns only if every word of the line is an existing file. */
         WARN_OF_FILE_LISTS,
+        /** Like {@link #WARN_OF_FILE_LISTS}, but stops the run. */
+        REFUSE_FILE_LISTS,
         WARN,
         REFUSE
     }

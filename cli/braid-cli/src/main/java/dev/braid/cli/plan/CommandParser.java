@@ -50,7 +50,13 @@ final class CommandParser {
     }
 
     private CommandSettings settings(List<Bytes> lists, Expansion expansion) {
-        List<Bytes> options = args.options().stream().filter(it -> it.option() != RunOption.REPLACE).flatMap(GivenOption::words).toList();
+        // A count that -I overrides must not take effect in a corrected command.
+        boolean ignoresCount = args.has(RunOption.REPLACE) && expansion == Expansion.JOINED && !hasBlocks();
+        List<Bytes> options = args.options().stream()
+                .filter(it -> it.option() != RunOption.REPLACE)
+                .filter(it -> !ignoresCount || (it.option() != RunOption.MAX_ARGS && it.option() != RunOption.MAX_LINES))
+                .flatMap(GivenOption::words)
+                .toList();
         Optional<Bytes> replaceText = args.last(RunOption.REPLACE).map(given -> new Bytes(given.value()));
         return new CommandSettings(options, replaceText, lists, args.has(RunOption.QUOTE), columns, expansion);
     }
@@ -76,11 +82,15 @@ final class CommandParser {
     }
 
     private Optional<Job> sample() {
-        if (args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART)) {
+        if (hasBlocks()) {
             return Optional.of(new Job(1, Bytes.of(""), List.of(), List.of(), Instant.EPOCH, "", StandardInput.EMPTY));
         }
         boolean mayHaveNames = args.has(RunOption.HEADER) && Bytes.join(command).latin1().contains("{");
         return mayHaveNames ? Optional.empty() : Optional.of(Template.SAMPLE);
+    }
+
+    private boolean hasBlocks() {
+        return args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART);
     }
 
     private Template template(Optional<Bytes> shell, Expansion expansion) throws UsageException {
@@ -98,7 +108,7 @@ final class CommandParser {
         checkPlaceholders();
         boolean omitsInput = expansion == Expansion.JOINED && args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
                 .filter(given -> given.value().equals("0")).isPresent();
-        return omitsInput ? Template.ofText(command, columns) : Template.of(command, columns);
+        return omitsInput ? Template.withoutAppending(command, columns) : Template.of(command, columns);
     }
 
     private void checkPlaceholders() throws UsageException {

@@ -116,7 +116,8 @@ final class GroupingParser {
             String command = Bytes.join(args.operands()).latin1();
             boolean maySplitItself = command.contains("$") || ProgramTable.mentionedIn(command)
                     .anyMatch(program -> program.has(Trait.SHELL) || program.has(Trait.JOINS_CODE) || program.has(Trait.OWN_PLACEHOLDERS));
-            return maySplitItself ? Ambiguity.IGNORE : Ambiguity.WARN_OF_FILE_LISTS;
+            boolean overwrites = ProgramTable.mentionedIn(command).anyMatch(program -> program.has(Trait.OVERWRITES));
+            return maySplitItself ? Ambiguity.IGNORE : overwrites ? Ambiguity.REFUSE_FILE_LISTS : Ambiguity.WARN_OF_FILE_LISTS;
         }
         return size == 1 ? Ambiguity.WARN : Ambiguity.REFUSE;
     }

@@ -64,16 +64,35 @@ public final class ProgramCall {
         return profile().has(Trait.OVERWRITES) || options.stream().anyMatch(profile()::isOverwriteOption);
     }
 
+    /** Returns whether the word at {@code index} is a file that the program creates, overwrites or deletes. */
+    public boolean writes(int index) {
+        return (roles[index] == Role.FILE && (overwrites() || profile().has(Trait.CREATES)))
+                || (roles[index] == Role.OUTPUT && (!has(Trait.ARCHIVER) || createsArchive()));
+    }
+
+    /** Returns whether the word at {@code index} may be code or other text that one of the {@link #possibleCalls} interprets itself. */
+    public boolean isOwnSyntax(int index) {
+        int fromEnd = words.size() - index;
+        return possibleCalls()
+                .filter(call -> call.words.size() >= fromEnd)
+                .map(call -> call.role(call.words.size() - fromEnd))
+                .anyMatch(role -> role == Role.TEXT || role == Role.CODE);
+    }
+
+    public boolean createsArchive() {
+        return has(Trait.ARCHIVER) && (bundle().contains("c") || options.contains("-c") || options.contains("--create"));
+    }
+
     /** Returns the output file given by an option such as {@code sort -o}, unless that file is also an input. */
     public Optional<String> replacedFile() {
-        String bundle = words.stream().skip(programIndex + 1L).limit(1).filter(word -> word.matches("\\w+")).findAny().orElse("");
+        String bundle = bundle();
         // The values of bundled options follow in the order of the option letters, as in jar cmf MANIFEST FILE.
         if (has(Trait.ARCHIVER) && bundle.contains("f")) {
             long earlier = bundle.chars().takeWhile(c -> c != 'f').filter(c -> profile().valueRole("-" + (char) c).isPresent()).count();
             return words.stream().skip(programIndex + 2 + earlier).findFirst().filter(_ -> bundle.contains("c"));
         }
         return words(Role.OUTPUT).stream()
-                .filter(_ -> !has(Trait.ARCHIVER) || bundle.contains("c") || options.contains("-c") || options.contains("--create"))
+                .filter(_ -> !has(Trait.ARCHIVER) || createsArchive())
                 .map(word -> word.replaceFirst("^--\\w+=|^-\\w*?[fo]", ""))
                 .filter(file -> words(Role.FILE).stream().map(ProgramTable::baseName).noneMatch(ProgramTable.baseName(file)::equals))
                 .findFirst();
@@ -92,6 +111,11 @@ public final class ProgramCall {
                 .filter(i -> ProgramTable.lookUp(words.get(i)).isKnown())
                 .mapToObj(i -> new ProgramCall(words.subList(i, words.size())));
         return Stream.concat(Stream.of(this), hidden);
+    }
+
+    /** Returns an archiver's options that have no dash, such as {@code czf}. */
+    private String bundle() {
+        return words.stream().skip(programIndex + 1L).limit(1).filter(word -> word.matches("\\w+")).findAny().orElse("");
     }
 
     /** Scans arguments as GNU's getopt does. Returns the index of the wrapped program, or the number of words if there is none. */

@@ -69,8 +69,9 @@ public final class ProgramProfile {
         return matches(word, keywords);
     }
 
-    boolean isKnown() {
-        return !traits.isEmpty() || !valueOptions.isEmpty();
+    /** Returns whether the table has a row for the program. */
+    public boolean isKnown() {
+        return !traits.isEmpty() || !valueOptions.isEmpty() || operands.contains(Role.FILE);
     }
 
     /** Returns the role of an option's value, or empty if the option takes no value. */

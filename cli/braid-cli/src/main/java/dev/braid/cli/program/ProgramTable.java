@@ -9,7 +9,9 @@ import static dev.braid.cli.program.Role.UNKNOWN;
 import static dev.braid.cli.program.Role.URL;
 import static dev.braid.cli.program.Role.VALUE;
 import static dev.braid.cli.program.Trait.ARCHIVER;
+import static dev.braid.cli.program.Trait.CALLS_SHELL;
 import static dev.braid.cli.program.Trait.CODE_FROM_STDIN;
+import static dev.braid.cli.program.Trait.CREATES;
 import static dev.braid.cli.program.Trait.INTERPRETER;
 import static dev.braid.cli.program.Trait.JOB_RUNNER;
 import static dev.braid.cli.program.Trait.JOINS_CODE;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Describes well-known programs for the command's safety checks. If a program is missing from the table, the only effect is a missed
- * warning or error. If an option is missing, however, its value is mistaken for a file. The row for a program that overwrites files must
+ * warning or error. If an option is missing, however, its value is mistaken for a file. The row for a program that writes files must
  * therefore list every option whose value can be free text.
  */
 public final class ProgramTable {
@@ -45,19 +47,20 @@ public final class ProgramTable {
     public static ProgramProfile lookUp(String program) {
         String name = baseName(program);
         return switch (name) {
-            // Programs that delete or overwrite their operands
+            // Programs that create, delete or overwrite their operands
             case "rm", "rmdir", "unlink", "tee", "sponge", "dos2unix", "unix2dos", "strip", "optipng", "jpegoptim" -> files(OVERWRITES);
             case "cp", "mv", "install" -> files(OVERWRITES).options(VALUE, "-[Stgmo]|--(suffix|target-directory|group|mode|owner)");
             case "shred", "truncate" -> files(OVERWRITES).options(VALUE, "-[nrs]|--(iterations|random-source|reference|size)");
             case "gzip", "gunzip", "pigz", "unpigz", "bgzip", "bzip2", "bunzip2", "pbzip2", "lbzip2", "xz", "unxz", "pixz", "lzma",
                     "unlzma", "lzip", "plzip", "lzop", "lz4", "unlz4", "zstd", "unzstd", "pzstd", "brotli", "compress", "uncompress" ->
-                files(OVERWRITES).options(VALUE, "-[ACDSo]|--(alias|comment|output|suffix)");
+                files(OVERWRITES).options(VALUE, "-[ACDS]|--(alias|comment|suffix)").options(OUTPUT, "-o|--output");
             case "rsync" -> files(OVERWRITES)
                     .options(TEXT, "-[ef]|--(exclude|include|filter|rsh|rsync-path|.*-format)")
                     .options(VALUE, "-[BMT]|--(suffix|.*-(batch|dest|dir|file|from))");
             case "scp" -> files(OVERWRITES).options(VALUE, "-[cDFiJloPSX]");
             case "rename", "prename" -> row(OVERWRITES, USES_REGEX).operands(TEXT, UNKNOWN, FILE).options(TEXT, "-[eE]");
-            case "ln" -> files().options(VALUE, "-[St]|--(suffix|target-directory)").overwritesWith("-f|--force");
+            case "ln" -> files(CREATES).options(VALUE, "-[St]|--(suffix|target-directory)").overwritesWith("-f|--force");
+            case "mkdir", "mkfifo", "touch" -> files(CREATES).options(VALUE, "-[drt]|--(date|mode|reference)");
             case "sed", "gsed" -> row(USES_REGEX).operands(TEXT, FILE).options(TEXT, "-e|--expression").options(VALUE, "-[fl]|--file")
                     .scriptFrom("-[ef]|--(expression|file)").overwritesWith("-i|--in-place");
             case "jq", "yq" -> row(USES_REGEX).operands(TEXT, UNKNOWN);
@@ -78,10 +81,13 @@ public final class ProgramTable {
             case "stdbuf", "time" -> wrapper("-[efio]|--(error|format|input|output)", WRAPPER);
             case "xargs" -> wrapper("-[aEILnPs]|--(arg-file|max-args|max-procs)", WRAPPER, OWN_PLACEHOLDERS).options(TEXT, "-d");
             case "chroot", "chrt", "taskset", "timeout" -> wrapper("-[ks]|--(kill-after|signal)", WRAPPER).operands(VALUE, PROGRAM);
-            case "flock" -> wrapper("-[Ew]|--(timeout|wait)", WRAPPER).options(CODE, "-c|--command").operands(VALUE, PROGRAM);
+            case "flock" -> wrapper("-[Ew]|--(timeout|wait)", WRAPPER, CALLS_SHELL).options(CODE, "-c|--command").operands(VALUE, PROGRAM)
+                    .safeForm(QUOTE_IT);
+            case "sshpass" -> wrapper("-[dfPp]", WRAPPER);
             // Git counts as a wrapper, because git rm, git mv and git grep resemble the standalone programs.
             case "git" -> wrapper("-[Cc]|--(git-dir|work-tree)", OWN_GLOBS);
-            case "docker", "kubectl", "podman" -> row(WRAPPER);
+            case "docker", "podman" -> row(WRAPPER);
+            case "kubectl", "oc" -> row(WRAPPER).options(TEXT, "-o|--(output|template)");
             case "find" -> row(WRAPPER, USES_REGEX).options(TEXT, "-i?(l?name|path|regex|wholename)|-printf").keywords("-(exec|ok)(dir)?");
 
             // Programs that run code
@@ -89,13 +95,14 @@ public final class ProgramTable {
             case "ash", "ksh", "mksh", "yash", "zsh" -> shell(name, SHELL, INTERPRETER, CODE_FROM_STDIN);
             case "csh", "elvish", "es", "fish", "nu", "pwsh", "rc", "tcsh", "xonsh" ->
                 row(NON_POSIX_SHELL, INTERPRETER).options(CODE, "-c");
-            case "eval" -> row(JOINS_CODE, PREFIX).operands(CODE).safeForm(QUOTE_IT);
-            case "alias", "compgen", "trap", "watch" -> row(JOINS_CODE).operands(CODE).safeForm(QUOTE_IT);
-            case "ssh" -> row(JOINS_CODE, CODE_FROM_STDIN).options(VALUE, "-[BbcDEeFIiJLlmOopQRSWw]").operands(VALUE, CODE)
+            case "eval" -> row(JOINS_CODE, CALLS_SHELL, PREFIX).operands(CODE).safeForm(QUOTE_IT);
+            case "alias", "compgen" -> row(JOINS_CODE).operands(CODE).safeForm(QUOTE_IT);
+            case "trap", "watch" -> row(JOINS_CODE, CALLS_SHELL).operands(CODE).options(VALUE, "-n|--interval").safeForm(QUOTE_IT);
+            case "ssh" -> row(JOINS_CODE, CALLS_SHELL, CODE_FROM_STDIN).options(VALUE, "-[BbcDEeFIiJLlmOopQRSWw]").operands(VALUE, CODE)
                     .safeForm(QUOTE_IT);
-            case "su" -> row().options(CODE, "-c|--command").safeForm(QUOTE_IT);
-            case "parallel" -> jobRunner(JOB_RUNNER, JOINS_CODE, OWN_PLACEHOLDERS).operands(CODE);
-            case "braid" -> jobRunner(JOB_RUNNER, JOINS_CODE, OWN_PLACEHOLDERS, OPTIONAL_SHELL).operands(VALUE, CODE);
+            case "su" -> row(CALLS_SHELL).options(CODE, "-c|--command").safeForm(QUOTE_IT);
+            case "parallel" -> jobRunner(JOB_RUNNER, JOINS_CODE, CALLS_SHELL, OWN_PLACEHOLDERS).operands(CODE);
+            case "braid" -> jobRunner(JOB_RUNNER, JOINS_CODE, CALLS_SHELL, OWN_PLACEHOLDERS, OPTIONAL_SHELL).operands(VALUE, CODE);
             case "awk", "gawk", "mawk", "nawk" -> row(INTERPRETER, USES_REGEX).operands(CODE, FILE)
                     .options(TEXT, "-F").options(VALUE, "-[fiv]").scriptFrom("-f").overwritesWith("-i")
                     .keywords("break|continue|exit|getline|next|nextfile|print|return|\\w+--")
@@ -110,9 +117,10 @@ public final class ProgramTable {
                     .options(TEXT, "-[eg]|--(regexp|glob|include|exclude|exclude-dir)")
                     .options(VALUE, "-[ABCdfjmt]|--(file|max-count|type|.*context)")
                     .scriptFrom("-[ef]|--(regexp|file)");
-            case "fd", "locate", "pgrep", "pkill" -> row(USES_REGEX, OWN_GLOBS).operands(TEXT, UNKNOWN);
+            case "fd", "fdfind" -> row(USES_REGEX, OWN_GLOBS, OWN_OPERATORS, OWN_PLACEHOLDERS).operands(TEXT, UNKNOWN);
+            case "locate", "pgrep", "pkill" -> row(USES_REGEX, OWN_GLOBS).operands(TEXT, UNKNOWN);
             case "expr", "tr" -> row(OWN_OPERATORS, USES_REGEX, OWN_GLOBS);
-            case "test", "[" -> row(OWN_OPERATORS);
+            case "test", "[", "adb", "bsub", "clush", "dpkg", "pdsh", "pueue", "qsub", "rsh", "tcpdump", "tmux" -> row(OWN_OPERATORS);
             case "cut", "paste" -> files().options(TEXT, "-d");
             case "join" -> files().options(TEXT, "-t");
             case "sort" -> files().options(TEXT, "-t").options(VALUE, "-[kST]").options(OUTPUT, "-o|--output");
@@ -122,8 +130,7 @@ public final class ProgramTable {
             case "7z", "convert", "ffmpeg", "magick", "mogrify", "unzip" -> row(OWN_GLOBS);
 
             // Other programs and builtins
-            case "cat", "chmod", "chown", "cmp", "diff", "du", "head", "ls", "md5sum", "mkdir", "sha256sum", "stat", "tail", "touch", "wc",
-                    "zcat" -> files();
+            case "cat", "chmod", "chown", "cmp", "diff", "du", "head", "ls", "md5sum", "sha256sum", "stat", "tail", "wc", "zcat" -> files();
             case "basename", "dirname", "echo", "printf", "realpath" -> row(PRINTS_ARGUMENTS);
             case "declare", "export", "getopts", "local", "mapfile", "read", "readarray", "readonly", "typeset" -> row(SETS_VARIABLES);
             default -> row();

@@ -4,6 +4,8 @@ package dev.braid.cli.program;
 public enum Trait {
     /** Always deletes or overwrites file operands. */
     OVERWRITES,
+    /** Creates its file operands, so that a wrong name goes unnoticed. */
+    CREATES,
     /** Replaces its archive only with {@code -c}, and accepts options without a dash, as in {@code tar czf FILE}. */
     ARCHIVER,
     /** Has another command somewhere among its arguments. */
@@ -16,6 +18,8 @@ public enum Trait {
     OPTIONAL_SHELL,
     /** A POSIX shell, which accepts {@code -c -- SCRIPT}. */
     SHELL,
+    /** Passes its code to a shell. */
+    CALLS_SHELL,
     /** A shell that Braid's scanners are tested against. */
     KNOWN_GRAMMAR,
     NON_POSIX_SHELL,
@@ -32,7 +36,7 @@ public enum Trait {
     /** Searches files for the pattern in its first operand. */
     SEARCHES,
     USES_REGEX,
-    /** Has operators that look like the shell's. */
+    /** Has operators that look like the shell's, or forwards them to a shell. */
     OWN_OPERATORS,
     /** Replaces placeholders itself. */
     OWN_PLACEHOLDERS,

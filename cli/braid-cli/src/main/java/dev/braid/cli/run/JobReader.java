@@ -15,6 +15,7 @@ import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.template.JobCommand;
+import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.view.internal.model.TaskTotal;
 import java.util.List;
@@ -91,7 +92,8 @@ final class JobReader {
                     ? "the list is too long for one job, so let the program read it, as with tar -T or sort --files0-from"
                     : "use -X -j 1, and no count such as -n 10, to pass all inputs to one job";
             throw new InputException("every job would overwrite " + sharedOutput.get() + "; "
-                    + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy) + ", or add -q to overwrite it anyway");
+                    + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy)
+                    + (command.formFor(job, 1) instanceof Template ? ", or add -q to overwrite it anyway" : ""));
         }
         // A run that halts on success needs only one result, so its jobs may share an output file.
         sharedOutput = options.halt().event() == Event.SUCCESS ? Optional.empty() : command.sharedOutput(job);

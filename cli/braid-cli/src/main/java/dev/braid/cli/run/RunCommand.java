@@ -137,7 +137,6 @@ public final class RunCommand {
         if (refusal.isPresent()) {
             throw new UsageException(refusal.get());
         }
-        command.warnOfIgnoredFunction();
         if (!options.isDryRun()) {
             command.requireProgram();
         }

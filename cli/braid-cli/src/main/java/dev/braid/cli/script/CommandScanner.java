@@ -120,6 +120,9 @@ final class CommandScanner {
         if (operator.matches("[&\\d]*>[&|]?")) {
             findings.outputFiles.add(target);
         }
+        if (operator.matches("1?>\\|?")) {
+            findings.standardOutputs.add(target);
+        }
         notePlainWord(source, target);
         boolean canAppend = !command.words().isEmpty() && (!source.isEmpty() || operator.equals("<") || operator.equals("<<<"));
         nextArgument = canAppend ? Optional.of(new ArgumentPosition(cursor.position(), vanishingFrom)) : Optional.empty();

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
-/** Detects commands that pass their input to something that evaluates it as code. This is a heuristic, not a guarantee. */
+/**
+ * Detects commands that have their input evaluated as code where Braid cannot check the value: in a language other than the shell's, or
+ * after it has passed through a variable or a command. This is a heuristic, not a guarantee.
+ */
 final class EvaluationWarning {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)");
@@ -43,12 +46,17 @@ final class EvaluationWarning {
 
     private Optional<ProgramCall> evaluator(SimpleCommand command) {
         return command.toProgramCall().possibleCalls()
-                .filter(call -> (call.readsCodeFromStdin() ? command.input() : call.words(Role.CODE)).stream().anyMatch(this::hasInput))
+                .filter(call -> (call.readsCodeFromStdin() ? command.input() : call.words(Role.CODE)).stream()
+                        .anyMatch(command.shellCode(call).isPresent() ? this::hasIndirectInput : this::hasInput))
                 .findFirst();
     }
 
     private boolean hasInput(String text) {
-        return Markers.indexesIn(text).anyMatch(isInput) || text.contains(SimpleCommand.DERIVED_VALUE) || usesTainted(VARIABLE, text);
+        return Markers.indexesIn(text).anyMatch(isInput) || hasIndirectInput(text);
+    }
+
+    private boolean hasIndirectInput(String text) {
+        return text.contains(SimpleCommand.DERIVED_VALUE) || usesTainted(VARIABLE, text);
     }
 
     private boolean usesTainted(Pattern pattern, String text) {

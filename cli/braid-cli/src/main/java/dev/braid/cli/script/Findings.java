@@ -38,6 +38,9 @@ final class Findings {
     /** The files that redirections truncate. */
     final List<String> outputFiles = new ArrayList<>();
 
+    /** The {@link #outputFiles} that receive standard output. */
+    final List<String> standardOutputs = new ArrayList<>();
+
     final List<Argument> arguments = new ArrayList<>();
     final List<SimpleCommand> commands = new ArrayList<>();
     final List<String> arithmetic = new ArrayList<>();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -88,11 +87,6 @@ public final class ShellScript {
             }
         }
         return Optional.empty();
-    }
-
-    /** Returns a warning if the script appears to evaluate input as code. {@code isInput} selects the placeholders to check, by index. */
-    public Optional<String> warning(IntPredicate isInput) {
-        return new EvaluationWarning(isInput.and(index -> !rules.requiresNumber(index))).find(findings.commands, rules.arithmetic());
     }
 
     /** Returns the arguments that follow {@code -c}: the code, the name of the shell, and the values. */

@@ -2,15 +2,17 @@ package dev.braid.cli.script;
 
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Role;
 import dev.braid.cli.program.Trait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * A command in a script. Quotes and the contents of command substitutions are stripped from its words, so any remaining marker is a value
- * that is passed directly to the command. Quoted dollar signs are also stripped, because they do not start an expansion.
+ * that is passed directly to the command. Quoted dollar signs are replaced, because they do not start an expansion.
  *
  * @param assignments the variable assignments before the name
  * @param words the name and the arguments
@@ -25,6 +27,9 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
 
     /** Represents a command substitution whose output is derived from a placeholder, such as <code>$(basename {})</code>. */
     static final String DERIVED_VALUE = "\1";
+
+    /** Replaces a dollar sign that does not start an expansion. */
+    static final char QUOTED_DOLLAR = 2;
 
     SimpleCommand() {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -49,6 +54,28 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
 
     ProgramCall toProgramCall() {
         return new ProgramCall(Stream.concat(Stream.of(name()), arguments().stream()).toList());
+    }
+
+    /**
+     * Returns the code that a shell will parse, if {@code receiver} takes shell code and its text is known.
+     *
+     * @param receiver this command, or a call among its arguments
+     */
+    Optional<String> shellCode(ProgramCall receiver) {
+        if (!receiver.profile().has(Trait.SHELL) && !receiver.profile().has(Trait.CALLS_SHELL)) {
+            return Optional.empty();
+        }
+        List<String> parts = receiver.readsCodeFromStdin()
+                ? input.stream().dropWhile(word -> word.matches("-[neE]+")).toList() // the options of echo
+                : receiver.words(Role.CODE);
+        String code = withDollars(String.join(" ", parts));
+        boolean isFormat = receiver.readsCodeFromStdin() && parts.size() > 1 && parts.getFirst().contains("%"); // printf moves the rest
+        return Optional.of(code).filter(_ -> !code.isEmpty() && !code.startsWith(":::") && !isFormat);
+    }
+
+    /** Restores the quoted dollar signs of a word, so that it is the text that the program receives. */
+    static String withDollars(String word) {
+        return word.replace(QUOTED_DOLLAR, '$');
     }
 
     List<String> arguments() {

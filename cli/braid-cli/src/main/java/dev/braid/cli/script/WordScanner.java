@@ -146,6 +146,9 @@ final class WordScanner {
             cursor.copy().append(context == Quoting.BARE ? "''" : "\\\\");
         } else if (cursor.takeIf("\\")) {
             findings.isUnbalanced |= !cursor.hasMore();
+            boolean isKept = (context == Quoting.DOUBLE || context == Quoting.UNSPLIT)
+                    && !cursor.isAtAny(context == Quoting.DOUBLE ? "$`\\\"" : "$`\\");
+            text.append(isKept ? "\\" : "");
         }
         scanCharacter(context);
     }
@@ -154,7 +157,7 @@ final class WordScanner {
         if (Markers.isMarker(cursor.peek(0))) {
             findings.quoting.put(Markers.indexOf(cursor.peek(0)), context);
         }
-        text.append(cursor.take(1).replace("$", ""));
+        text.append(cursor.take(1).replace('$', SimpleCommand.QUOTED_DOLLAR));
     }
 
     private void scanDollar(Quoting context) throws ScriptException {

@@ -8,19 +8,35 @@ import dev.braid.cli.program.Trait;
 import dev.braid.cli.script.Expansion;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.script.Outline;
+import dev.braid.cli.script.Outline.Argument;
 import dev.braid.cli.text.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds commands that are safe with one input per job, but would execute, destroy or ignore inputs if a job had several. */
+/** Finds commands that would execute, misname or ignore some of a job's inputs. */
 final class BatchCheck {
 
     /** Matches the ways in which a script uses all its arguments. */
     private static final Pattern ALL_ARGUMENTS = Pattern.compile("\\$\\{?[@*]|\\bfor \\w+\\s*[;\\s]\\s*do\\b");
 
+    /** Matches a positional parameter. */
+    private static final Pattern PARAMETER = Pattern.compile("(?<!\\\\)\\$(?:\\d|\\{\\d+)");
+
+    /** Matches the ways in which a script can reach arguments that it does not name. */
+    private static final Pattern OTHER_ARGUMENTS =
+            Pattern.compile("\\$\\{?[#!]|\\b(?:shift|getopts|select|source|eval|argv|BASH_ARGV)\\b|(?<!\\S)\\. ");
+
+    /** Matches a command that replaces the script's arguments. */
+    private static final Pattern SET_ARGUMENTS = Pattern.compile("\\bset +(?:--|[^-+ ])");
+
     /** Matches quoted code and function bodies, which have their own arguments. */
-    private static final String OTHER_SCOPES = "(?s)'[^']*'|\\(\\)\\s*\\{.*?[;\\n]\\s*}";
+    private static final String OTHER_SCOPES = "(?s)'[^']*'|(?:\\(\\)|\\bfunction +\\S+)\\s*\\{.*?[;\\n]\\s*}";
+
+    /** Matches a directory or a file extension that is attached to a placeholder. */
+    private static final Pattern PATH = Pattern.compile("/|\\.(?:\\w|" + Markers.ANY + ")");
 
     private BatchCheck() {}
 
@@ -36,41 +52,97 @@ final class BatchCheck {
     }
 
     /**
-     * Returns an error message if an input file could be deleted or overwritten by mistake. For example, <code>-n 2 rm {}.bak</code> runs
-     * {@code rm a b.bak}.
+     * Returns an error message if the text around a placeholder is part of a file name, but is not repeated for each input. For example,
+     * <code>-n 2 rm {}.bak</code> runs {@code rm a b.bak}.
      */
-    static Optional<String> fileRefusal(MarkedCommand command, Expansion expansion) {
-        return command.outline().overwrittenOperands()
-                .filter(target -> target.word().length() > 1 && hasList(command, target.word()))
-                .filter(target -> !expansion.repeats(target.word(), command::isList))
+    static Optional<String> pathRefusal(MarkedCommand command, Expansion expansion) {
+        Stream<Argument> written = command.outline().writtenOperands();
+        Stream<Argument> paths = command.outline().plainArguments()
+                .filter(argument -> !argument.program().equals("echo") && !argument.program().equals("printf"))
+                .filter(argument -> Stream.of(argument.word().split(" ", -1))
+                        .anyMatch(part -> hasList(command, part) && PATH.matcher(part).find()));
+        return Stream.concat(written, paths)
+                .filter(argument -> argument.word().length() > 1 && hasList(command, argument.word()))
+                .filter(argument -> !expansion.repeats(argument.word(), command::isList))
                 .findFirst()
-                .map(target -> command.typed(target.word()) + ": only the first or last input of a job would get the text around the "
-                        + "placeholder, so " + target.writer() + " could delete or overwrite the others; use "
-                        + (expansion == Expansion.SPLIT ? "-N or -X, which repeat the word for each input" : "one input per job"));
+                .map(argument -> command.typed(argument.word()) + ": only the first or last input of a job would get the text around the "
+                        + "placeholder, so " + argument.program() + " would get wrong file names; use "
+                        + (Expansion.REPEATED.repeats(argument.word(), command::isList)
+                                ? "-N or -X, which repeat the word for each input"
+                                : "one input per job"));
     }
 
-    /** Returns a warning if the command uses only single-value placeholders, and these cannot cover all inputs of the job. */
-    static Optional<String> unusedInputWarning(MarkedCommand command, Job job) {
+    /**
+     * Returns an error message if the command refers to single values only, and these do not cover all inputs of the job. With a count, as
+     * in <code>-N 2 echo {1}</code>, the user has chosen which positions to skip, but a column name always refers to the first row.
+     */
+    static Optional<String> unusedInputRefusal(MarkedCommand command, Job job) {
+        boolean hasCount = job.batch().filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT).isEmpty();
+        if (job.inputCount() == 1 || job.isBlock() || (hasCount && job.columnNames().isEmpty())) {
+            return Optional.empty();
+        }
         String text = String.join(" ", command.words());
-        return job.batch()
-                .filter(batch -> batch.inputs().size() > 1 && !hasList(command, text))
-                .filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT || !job.columnNames().isEmpty())
-                .flatMap(_ -> Markers.indexesIn(text).filter(command::isInput).mapToObj(command::symbol).findFirst())
-                .map(symbol -> new Bytes(symbol) + " stands for a single value, so a job's other inputs may be ignored; "
-                        + "use {} for all of them, or one input per job");
+        List<Integer> inputs = Markers.indexesIn(text).filter(command::isInput).boxed().toList();
+        if (inputs.isEmpty() || hasList(command, text)) {
+            return unusedParameterRefusal(command, job).filter(_ -> !hasCount);
+        }
+        List<Integer> positions = inputs.stream().map(index -> ((Placeholder.One) command.placeholder(index)).position()).toList();
+        int size = job.arguments().size();
+        long usedInputs = positions.stream()
+                .map(position -> position < 0 ? size + position : position - 1)
+                .filter(index -> index >= 0 && index < size)
+                .map(index -> (long) index * job.inputCount() / size)
+                .distinct()
+                .count();
+        boolean isRange = positions.contains(1) && positions.contains(-1); // as in echo from {1} to {-1}
+        return usedInputs >= job.inputCount() || isRange
+                ? Optional.empty()
+                : Optional.of(new Bytes(command.symbol(inputs.getFirst())) + " stands for a single value, so the job's other inputs "
+                        + "would be ignored; use {} for all of them, or one input per job");
     }
 
-    /** Returns a warning if {@code sh -c '… "$@"'} lacks an argument for {@code $0}, so that the first input would become {@code $0}. */
-    static Optional<String> scriptNameWarning(MarkedCommand command) {
+    /** Returns an error message if the first input of {@code sh -c '… "$@"'} would become {@code $0}, which the script does not use. */
+    static Optional<String> scriptNameRefusal(MarkedCommand command, CommandSettings settings) {
+        return shellsWithInputs(command)
+                .filter(call -> call.role(call.words().size() - 2) == Role.CODE && !SET_ARGUMENTS.matcher(code(call)).find())
+                .filter(call -> ignoresScriptName(code(call), settings))
+                .findFirst()
+                .map(call -> "the first input of each job would become $0, which the script ignores; put _ after the script, as in "
+                        + call.program() + " -c '… \"$@\"' _");
+    }
+
+    private static boolean ignoresScriptName(String code, CommandSettings settings) {
+        String own = code.replaceAll(OTHER_SCOPES, "");
+        // With a single input, $1 is certain to be empty, unless it belongs to a function or a here-document.
+        boolean missesOnlyInput = settings.columns() == 1 && settings.expansion() == Expansion.JOINED
+                && PARAMETER.matcher(own).find() && !code.matches("(?s).*(?:\\(\\s*\\)|\\$\\{?0|<<).*");
+        return missesOnlyInput || (ALL_ARGUMENTS.matcher(own).find() && !own.contains("$0") && !own.contains("${0"));
+    }
+
+    /** Finds {@code -X sh -c '… "$1"' _}. */
+    private static Optional<String> unusedParameterRefusal(MarkedCommand command, Job job) {
+        return shellsWithInputs(command)
+                .filter(call -> !ALL_ARGUMENTS.matcher(code(call)).find() && !OTHER_ARGUMENTS.matcher(code(call)).find())
+                .filter(call -> PARAMETER.matcher(code(call)).find() && countParameters(code(call)) < job.inputCount())
+                .findFirst()
+                .map(call -> "the script uses only some of its arguments, so the job's other inputs would be ignored; use "
+                        + call.program() + " -c '… \"$@\"' _ for all of them, or one input per job");
+    }
+
+    /** Returns the calls of {@code sh -c} that get the job's inputs as their last arguments, and not as part of the code. */
+    private static Stream<ProgramCall> shellsWithInputs(MarkedCommand command) {
         return command.outline().calls().stream()
                 .flatMap(ProgramCall::possibleCalls)
-                .filter(call -> call.has(Trait.SHELL) && call.role(Math.max(0, call.words().size() - 2)) == Role.CODE)
-                .filter(call -> hasList(command, call.words().getLast()))
-                .filter(call -> call.words(Role.CODE).stream().map(code -> code.replaceAll(OTHER_SCOPES, ""))
-                        .anyMatch(code -> ALL_ARGUMENTS.matcher(code).find() && !code.contains("$0") && !code.contains("${0")))
-                .findFirst()
-                .map(call -> "the first input of each job becomes $0, so \"$@\" omits it; put _ after the script, as in "
-                        + call.program() + " -c '… \"$@\"' _");
+                .filter(call -> call.has(Trait.SHELL) && !code(call).isEmpty() && !hasList(command, code(call)))
+                .filter(call -> hasList(command, call.words().getLast()));
+    }
+
+    private static String code(ProgramCall call) {
+        return String.join(" ", call.words(Role.CODE));
+    }
+
+    private static long countParameters(String code) {
+        return PARAMETER.matcher(code).results().map(match -> match.group().replace("{", "")).distinct().count();
     }
 
     private static boolean hasList(MarkedCommand command, String word) {

@@ -15,7 +15,4 @@ public sealed interface CommandForm permits Template, ScriptTemplate {
 
     /** Returns the reason why the command cannot run for this job, or an empty string if it can. */
     String problem(Job job);
-
-    /** Returns warnings about behavior of the command that may surprise the user. */
-    List<String> warnings(Job job);
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The parts of the command line other than the user's command. They are needed to check that command and to suggest corrections.
  *
- * @param options all options except {@code -I}
+ * @param options all options except {@code -I} and a count that it overrides
  * @param replaceText the value of {@code -I}
  * @param lists the first {@code :::} and all arguments after it
  * @param isLiteral whether {@code -q} has confirmed that shell syntax is meant literally

@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Suggests the command that the user probably intended when {@link FileLossCheck} rejects a command. */
+/** Suggests the command that the user probably intended when {@link LiteralCheck} rejects a command. */
 final class Correction {
 
     private static final int MAX_LIST_WORDS = 20;
@@ -20,17 +21,29 @@ final class Correction {
     private final MarkedCommand command;
     private final CommandSettings settings;
     private final List<Integer> leftovers;
+    private final List<Integer> expansions;
+    private final Predicate<String> isCommand;
 
-    /** Creates a correction that turns the given {@linkplain MarkedCommand leftovers} into working placeholders. */
-    Correction(MarkedCommand command, CommandSettings settings, List<Integer> leftovers) {
+    /**
+     * Creates a correction that turns the given {@linkplain MarkedCommand leftovers} into working placeholders.
+     *
+     * @param expansions the indexes of the words with a glob or an expansion that a shell should interpret
+     * @param isCommand tests whether a shell would find a command with the given name
+     */
+    Correction(
+            MarkedCommand command, CommandSettings settings, List<Integer> leftovers, List<Integer> expansions,
+            Predicate<String> isCommand) {
         this.command = command;
         this.settings = settings;
         this.leftovers = leftovers;
+        this.expansions = expansions;
+        this.isCommand = isCommand;
     }
 
     String commandLine() {
-        List<Bytes> arguments = new ArrayList<>(settings.options());
+        List<Bytes> arguments = new ArrayList<>();
         settings.replaceText().filter(_ -> leftovers.isEmpty()).ifPresent(text -> arguments.addAll(List.of(Bytes.of("-I"), text)));
+        arguments.addAll(settings.options());
         words().forEach(word -> arguments.add(new Bytes(word)));
         boolean isShort = settings.lists().size() <= MAX_LIST_WORDS;
         arguments.addAll(isShort ? settings.lists() : settings.lists().subList(0, 1));
@@ -43,12 +56,17 @@ final class Correction {
             return List.of(restore(joined));
         }
         Set<Integer> unquoted = shellWords();
-        if (unquoted.isEmpty() && Markers.indexesIn(joined).noneMatch(index -> isHidden(joined, index) || mustStayText(index))) {
+        if (unquoted.isEmpty() && expansions.isEmpty()
+                && Markers.indexesIn(joined).noneMatch(index -> isHidden(joined, index) || mustStayText(index))) {
             return command.words().stream().map(this::restore).toList();
         }
+        String target = command.appendsInput() && joined.matches("(?s).* [12&]?>>?") ? " {}" : ""; // a script does not append it there
         return List.of(restore(IntStream.range(0, command.words().size())
-                .mapToObj(i -> unquoted.contains(i) ? command.words().get(i) : quoteInScript(command.words().get(i)))
-                .collect(Collectors.joining(" "))));
+                .mapToObj(i -> {
+                    String word = command.words().get(i);
+                    return unquoted.contains(i) ? word : expansions.contains(i) ? exposeInScript(word) : quoteInScript(word);
+                })
+                .collect(Collectors.joining(" "))) + target);
     }
 
     /**
@@ -59,21 +77,28 @@ final class Correction {
     private Set<Integer> shellWords() {
         List<String> words = command.plainWords();
         Set<Integer> operators = new HashSet<>();
-        Set<Integer> expansions = new HashSet<>();
+        Set<Integer> operands = new HashSet<>();
         for (int start = 0, i = 1; i < words.size(); i++) {
             // Look only one word ahead, because later options may belong to another program.
             var call = new ProgramCall(words.subList(start, Math.min(i + 2, words.size())));
-            if (i > start && (ShellOperators.isOperator(call, i - start) || ShellOperators.isOperatorAsFile(call, i - start))) {
+            if (i > start && isOperator(call, i - start)) {
                 operators.add(i);
                 start = words.get(i).matches(".*[;&|]") ? i + 1 : start;
             } else if (words.get(i).matches("[\\w./{}*?$~-]+") && Set.of(Role.FILE, Role.UNKNOWN).contains(call.role(i - start))) {
-                expansions.add(i);
+                operands.add(i);
             }
         }
         if (!operators.isEmpty()) {
-            operators.addAll(expansions);
+            operators.addAll(operands);
         }
         return operators;
+    }
+
+    private boolean isOperator(ProgramCall call, int at) {
+        return ShellOperators.isOperatorAsFile(call, at)
+                || ShellOperators.isMeantForShell(call, at, isCommand)
+                || (ShellOperators.isOperator(call, at) && !ShellOperators.mayBeOptionValue(call, at)
+                        && !ShellOperators.mayForwardOperator(call, at));
     }
 
     private String restore(String marked) {
@@ -114,6 +139,16 @@ final class Correction {
 
     private static String quoteInScript(String word) {
         return word.matches("[\\w%+,./:=@" + Markers.ANY + "-]+") ? word : '"' + word.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
+    }
+
+    /** Quotes a word so that the shell expands it, but does not split it. */
+    private static String exposeInScript(String word) {
+        if (word.matches("(?s)[\"'].*[\"']")) {
+            return word;
+        }
+        return word.matches("(?s).*[$`].*")
+                ? word.replaceFirst("(?s)(~/)?(.*)", "$1\"$2\"")
+                : word.replaceAll("[\\s;&|<>(){}'\"\\\\#]", "\\\\$0");
     }
 
     private static String quote(Bytes word) {

@@ -58,7 +58,7 @@ public final class JobCommand {
     private final ColumnCache<Boolean> hasShellSyntax = new ColumnCache<>(job -> ScriptTemplate.hasShellSyntax(firstWord(job)));
     private final ColumnCache<CommandReview> programReview;
     private final ColumnCache<CommandReview> scriptReview;
-    private final GlobWarning globWarning = new GlobWarning();
+    private final GlobCheck globs = new GlobCheck(this::warn);
     private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
 
     public JobCommand(TypedCommand typed, Location location, ProgramFinder programs, Consumer<String> printWarning) {
@@ -67,17 +67,19 @@ public final class JobCommand {
         this.programs = programs;
         this.printWarning = printWarning;
         Template template = typed.template();
-        boolean isFunction = location == Location.LOCAL && template.fixedProgram()
-                .filter(name -> Environment.hasFunction(name) && !programs.has(name, Optional.empty()))
-                .isPresent();
+        boolean isFunction = location == Location.LOCAL && exportedFunction().isPresent();
         this.program = isFunction ? template.callingFunction() : template;
         this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell), typed.settings().expansion()));
-        this.programReview = new ColumnCache<>(job -> CommandReview.of(typed, MarkedCommand.Kind.PROGRAM, job));
-        this.scriptReview = new ColumnCache<>(job -> CommandReview.of(typed, MarkedCommand.Kind.SCRIPT, job));
+        this.programReview = new ColumnCache<>(job -> review(MarkedCommand.Kind.PROGRAM, job));
+        this.scriptReview = new ColumnCache<>(job -> review(MarkedCommand.Kind.SCRIPT, job));
     }
 
     /** Returns an error message if the command can be rejected before any input is read. */
     public Optional<String> refusal() {
+        if (location == Location.CLUSTER && exportedFunction().isPresent()) {
+            return exportedFunction().map(name -> "the exported function " + name + " is not available on cluster members; define it in "
+                    + "a quoted command, as in \"$(declare -f " + name + "); " + name + " {}\", or use env " + name + " for the program");
+        }
         Job sample = typed.sample().orElse(Template.SAMPLE);
         if (possibleScript(sample).isEmpty()) {
             return programReview.get(sample).refusal();
@@ -96,19 +98,6 @@ public final class JobCommand {
         }
     }
 
-    /** Warns if the command is the name of an exported function that will not be called. */
-    public void warnOfIgnoredFunction() {
-        typed.template().fixedProgram().filter(Environment::hasFunction).ifPresent(name -> {
-            if (location == Location.CLUSTER) {
-                warn("the exported function " + name + " is not available on cluster members; define it in a quoted command, "
-                        + "as in \"$(declare -f " + name + "); " + name + " {}\"");
-            } else if (programs.has(name, Optional.empty())) {
-                warn(name + " is both a program and an exported function, and the program is run; to call the function, "
-                        + "quote the command, as in '" + name + " {}'");
-            }
-        });
-    }
-
     /**
      * Returns the job, marked with a problem if the command cannot run for it. Prints each warning about the command once. Must be called
      * by one thread at a time.
@@ -118,24 +107,24 @@ public final class JobCommand {
             return job;
         }
         CommandForm form = formFor(job, 1);
-        form.warnings(job).forEach(this::warn);
         if (location == Location.LOCAL && form instanceof Template && possibleScript(job).isPresent() && startsWithCommand(job)) {
             warn("the command looks like a script, but matches an existing path, so it is run as a program; "
                     + "add -q if that is intended, or start the script with 'true;'");
         }
         CommandReview review = (form instanceof Template ? programReview : scriptReview).get(job);
-        review.warnings().forEach(this::warn);
-        review.globs().forEach(word -> globWarning.check(word, job, directoryPrefix(job)).ifPresent(this::warn));
-        return checkText(typed.directory(), job.withProblem(form.problem(job)).withProblem(review.refusal().orElse("")));
+        if (review.refusal().isEmpty()) {
+            review.warnings().forEach(this::warn);
+        }
+        Job checked = job.withProblem(form.problem(job)).withProblem(review.problem(job));
+        for (GlobCheck.Candidate glob : review.globs()) {
+            checked = checked.withProblem(globs.problem(glob, job, directoryPrefix(job)));
+        }
+        return checkText(typed.directory(), checked);
     }
 
     /** Like {@link #check}, but checks the placeholders in an option value. */
     public Job checkText(Optional<Template> text, Job job) {
-        if (text.isEmpty() || !job.problem().isEmpty()) {
-            return job;
-        }
-        text.get().warnings(job).forEach(this::warn);
-        return job.withProblem(text.get().problem(job));
+        return text.isEmpty() ? job : job.withProblem(text.get().problem(job));
     }
 
     /** Returns the command form to use for a job. For a cluster, this is a prediction based on the local file system. */
@@ -164,7 +153,7 @@ public final class JobCommand {
 
     /** Returns the regular file that every job would overwrite, if that can be inferred from the command. */
     public Optional<Bytes> sharedOutput(Job job) {
-        return (possibleScript(job).isEmpty() ? programReview.get(job).sharedOutput() : Optional.<Bytes>empty())
+        return (possibleScript(job).isEmpty() ? programReview : scriptReview).get(job).sharedOutput()
                 .filter(_ -> location == Location.LOCAL && directoryWords(job).allMatch(Word::isFixed))
                 .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(job)) + file.latin1()))
                         .isPresent());
@@ -235,11 +224,20 @@ public final class JobCommand {
             return false;
         }
         String name = leading.group(1);
-        return name == null
-                || "{$\"".indexOf(name.charAt(0)) >= 0
-                || ShellBuiltins.contains(name)
-                || programs.has(new Bytes(name), directory(job, 1))
-                || Environment.hasFunction(new Bytes(name));
+        return name == null || "{$\"".indexOf(name.charAt(0)) >= 0 || isCommand(name, job);
+    }
+
+    private boolean isCommand(String name, Job job) {
+        return ShellBuiltins.contains(name) || programs.has(new Bytes(name), directory(job, 1)) || Environment.hasFunction(new Bytes(name));
+    }
+
+    /** As in a shell, an exported function takes precedence over a program of the same name. */
+    private Optional<Bytes> exportedFunction() {
+        return typed.template().fixedProgram().filter(Environment::hasFunction);
+    }
+
+    private CommandReview review(MarkedCommand.Kind kind, Job job) {
+        return CommandReview.of(typed, kind, job, name -> !name.isEmpty() && isCommand(name, job));
     }
 
     private Word firstWord(Job job) {

@@ -6,8 +6,10 @@ import dev.braid.cli.script.Outline;
 import dev.braid.cli.text.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +32,32 @@ final class MarkedCommand {
     private final List<Mark> marks = new ArrayList<>();
     private final Kind kind;
     private final List<String> words;
+    private final List<String> ambiguousSymbols;
+    private final boolean appendsInput;
     private final Outline outline;
 
     MarkedCommand(Template template, Kind kind, CommandSettings settings, Job job) {
-        String leftovers = leftoverRegex(settings, job);
+        this.ambiguousSymbols = template.ambiguousSymbols(job);
+        String leftovers = leftoverRegex(settings, job, ambiguousSymbols);
         this.kind = kind;
         this.words = template.words(job).stream().map(word -> mark(word, leftovers)).toList();
-        List<String> complete = new ArrayList<>(words);
-        if (template.appends(job) && !job.isBlock()) {
-            complete.add(add("{}", new Placeholder.All(PathForm.WHOLE)));
+        this.appendsInput = template.appends(job) && !job.isBlock();
+        List<String> appended = appendsInput ? List.of(add("{}", new Placeholder.All(PathForm.WHOLE))) : List.of();
+        if (kind == Kind.PROGRAM) {
+            this.outline = Outline.ofWords(Stream.concat(words.stream(), appended.stream()).toList());
+        } else {
+            String script = String.join(" ", words);
+            this.outline = appendsInput ? Outline.ofScript(script, appended.getFirst()) : Outline.ofScript(script);
         }
-        this.outline = kind == Kind.SCRIPT ? Outline.ofScript(String.join(" ", complete)) : Outline.ofWords(complete);
+    }
+
+    /** Returns the braces after an at sign that may be meant as placeholders. */
+    List<String> ambiguousSymbols() {
+        return ambiguousSymbols;
+    }
+
+    boolean appendsInput() {
+        return appendsInput;
     }
 
     boolean isScript() {
@@ -70,6 +87,15 @@ final class MarkedCommand {
         return marks.get(index).symbol();
     }
 
+    /** Returns the placeholder for a marker that is not a leftover. */
+    Placeholder placeholder(int index) {
+        return Objects.requireNonNull(marks.get(index).placeholder());
+    }
+
+    boolean hasLeftovers() {
+        return marks.stream().anyMatch(mark -> mark.placeholder() == null);
+    }
+
     boolean isLeftover(int index) {
         return marks.get(index).placeholder() == null;
     }
@@ -84,13 +110,14 @@ final class MarkedCommand {
         return marks.get(index).placeholder() instanceof Placeholder.All;
     }
 
-    private static String leftoverRegex(CommandSettings settings, Job job) {
+    private static String leftoverRegex(CommandSettings settings, Job job, List<String> ambiguous) {
         if (settings.replaceText().isPresent()) {
             String names = job.columnNames().stream().map(name -> "|" + Pattern.quote(name.latin1())).collect(Collectors.joining());
             return "(?<![${])\\{(?:[#%]|(?:-?[1-9]\\d*" + names + ")?" + FORM + "?)}";
         }
         String column = job.columnNames().isEmpty() ? "[1-9]\\d*" : "[\\w\\x80-\\xff-]+";
-        return "(?<=[\\])])\\{" + column + FORM + "?}|(?<=@)\\{" + FORM + "}";
+        return "(?<=[\\])])\\{" + column + FORM + "?}"
+                + ambiguous.stream().map(symbol -> "|(?<=@)(?<!HEAD@|stash@)" + Pattern.quote(symbol)).collect(Collectors.joining());
     }
 
     private String mark(Word word, String leftovers) {

@@ -45,16 +45,24 @@ public final class PlaceholderParser {
     /** Matches the Git references that are commonly used with reflog syntax. */
     private static final Pattern GIT_REFERENCE = Pattern.compile("(?:HEAD|\\bstash|\\{})@\\z");
 
+    /** What the parsed words are. Only in a command can braces after an at sign be Git syntax. */
+    enum Context {
+        COMMAND,
+        OPTION_VALUE
+    }
+
+    private final Context context;
     private final int maxColumns;
     private final int columns;
     private final ColumnNames names;
     private final List<Integer> earlierColumns = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<String> ambiguousSymbols = new ArrayList<>();
 
     /** The end index of the last column placeholder in the current word, or a negative value if there is none. */
     private int lastColumnEnd;
 
-    private PlaceholderParser(int maxColumns, Job job) {
+    private PlaceholderParser(Context context, int maxColumns, Job job) {
+        this.context = context;
         this.maxColumns = maxColumns;
         this.columns = Math.max(job.arguments().size(), job.columnNames().size());
         this.names = new ColumnNames(job.columnNames());
@@ -65,15 +73,15 @@ public final class PlaceholderParser {
      *
      * @param maxColumns the highest column number; braces that contain a higher number are literal text
      */
-    static ParsedWords parse(List<Bytes> command, int maxColumns, Job job) {
-        var parser = new PlaceholderParser(maxColumns, job);
+    static ParsedWords parse(List<Bytes> command, Context context, int maxColumns, Job job) {
+        var parser = new PlaceholderParser(context, maxColumns, job);
         Pattern pattern = parser.names.addTo(CANDIDATE);
         List<Word> words = new ArrayList<>();
         for (Bytes word : command) {
             parser.lastColumnEnd = Integer.MIN_VALUE;
             words.add(Word.parse(word, pattern, match -> parser.resolve(word.latin1(), match)));
         }
-        return new ParsedWords(words, parser.names.problem(words).orElse(""), parser.warnings.stream().limit(1).toList());
+        return new ParsedWords(words, parser.names.problem(words).orElse(""), parser.ambiguousSymbols);
     }
 
     private Optional<Placeholder> resolve(String word, MatchResult match) {
@@ -88,7 +96,7 @@ public final class PlaceholderParser {
 
     /**
      * Returns whether the braces after an at sign are a placeholder, as in the address <code>{1}@{2}</code>, rather than Git reflog syntax,
-     * as in <code>{1}@{1}</code>. Warns if they could be either.
+     * as in <code>{1}@{1}</code>. Records them if they could be either.
      */
     private boolean isReplacedAfterAt(String word, MatchResult match) {
         String position = match.group("position");
@@ -107,9 +115,10 @@ public final class PlaceholderParser {
                 return true;
             }
         }
-        warnings.add("@" + match.group() + " is left as text, as in Git's HEAD@{1}; to insert the input there, use @{}, "
-                + "or @\"" + match.group() + "\" in a quoted command");
-        return false;
+        if (context == Context.COMMAND) {
+            ambiguousSymbols.add(match.group());
+        }
+        return context == Context.OPTION_VALUE;
     }
 
     private Optional<Placeholder> unnamed(MatchResult match) {

@@ -22,7 +22,7 @@ final class ScriptTemplate implements CommandForm {
 
     private record Refused(String reason) implements Analysis {}
 
-    private record Accepted(ShellScript script, List<Placeholder> placeholders, List<String> warnings) implements Analysis {
+    private record Accepted(ShellScript script, List<Placeholder> placeholders) implements Analysis {
 
         List<List<Bytes>> values(Job job, int slot) {
             return placeholders.stream().map(placeholder -> placeholder.values(job, slot)).toList();
@@ -91,11 +91,6 @@ final class ScriptTemplate implements CommandForm {
                 : refusal(job).orElseThrow();
     }
 
-    @Override
-    public List<String> warnings(Job job) {
-        return analyses.get(job) instanceof Accepted accepted ? accepted.warnings() : List.of();
-    }
-
     private Analysis analyze(Job job) {
         Word code = Word.join(template.words(job));
         boolean appends = template.appends(job) && !job.arguments().isEmpty();
@@ -108,8 +103,7 @@ final class ScriptTemplate implements CommandForm {
             ShellScript script = appends
                     ? ShellScript.parseAndAppend(code.texts().getFirst(), dialect)
                     : ShellScript.parse(code.texts(), dialect, expansion);
-            Optional<String> warning = script.warning(index -> placeholders.get(index).isInput());
-            return new Accepted(script, placeholders, Stream.concat(template.warnings(job).stream(), warning.stream()).toList());
+            return new Accepted(script, placeholders);
         } catch (ScriptException e) {
             return new Refused(String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,7 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Job;
+import dev.braid.cli.template.PlaceholderParser.Context;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.PackedList;
 import dev.braid.cli.text.ShellQuoter;
@@ -40,12 +41,17 @@ public final class Template implements CommandForm {
      * @param columns the maximum number of arguments of a job; braces that contain a higher number are literal text
      */
     public static Template of(List<Bytes> command, int columns) {
-        return new Template(job -> PlaceholderParser.parse(command, columns, job), UnusedInput.APPENDED);
+        return new Template(job -> PlaceholderParser.parse(command, Context.COMMAND, columns, job), UnusedInput.APPENDED);
     }
 
-    /** Creates a template that expands placeholders, but never appends the input. */
+    /** Like {@link #of}, but never appends the input. */
+    public static Template withoutAppending(List<Bytes> command, int columns) {
+        return new Template(job -> PlaceholderParser.parse(command, Context.COMMAND, columns, job), UnusedInput.DROPPED);
+    }
+
+    /** Creates a template for the value of an option, such as a tag or a directory name. */
     public static Template ofText(List<Bytes> words, int columns) {
-        return new Template(job -> PlaceholderParser.parse(words, columns, job), UnusedInput.DROPPED);
+        return new Template(job -> PlaceholderParser.parse(words, Context.OPTION_VALUE, columns, job), UnusedInput.DROPPED);
     }
 
     /** Creates a template that runs each input line as a shell command. */
@@ -87,11 +93,6 @@ public final class Template implements CommandForm {
         return parsed.get(job).problem();
     }
 
-    @Override
-    public List<String> warnings(Job job) {
-        return parsed.get(job).warnings();
-    }
-
     /**
      * Returns the program name if it is known to be the same for all jobs. A name with braces never qualifies, because they may turn out to
      * refer to a column.
@@ -117,6 +118,10 @@ public final class Template implements CommandForm {
 
     List<Word> words(Job job) {
         return parsed.get(job).words();
+    }
+
+    List<String> ambiguousSymbols(Job job) {
+        return parsed.get(job).ambiguousSymbols();
     }
 
     boolean appends(Job job) {

@@ -127,15 +127,13 @@ class CommandIT {
     }
 
     @Test
-    void an_exported_bash_function_is_called_unless_a_program_has_the_same_name() throws Exception {
-        String functions = "hello() { echo \"hello $2 $1\"; }; true() { echo not me; }; export -f hello true; ";
+    void an_exported_bash_function_is_called_even_if_a_program_has_the_same_name() throws Exception {
+        String functions = "hello() { echo \"hello $2 $1\"; }; true() { echo function; }; export -f hello true; ";
 
         assertThat(shell.run(functions + "braid run hello '{#}' {} ::: 'a  b' '$c'")).isEqualTo(new Result(0, "hello a  b 1\nhello $c 2\n", ""));
         assertThat(shell.run(functions + "braid run -n hello ::: 'a b'").out()).isEqualTo("bash -c 'hello \"$@\"' hello 'a b'\n");
-        Result shadowed = shell.run(functions + "braid run true ::: a b");
-        assertThat(shadowed.out()).isEmpty();
-        assertThat(shadowed.err()).hasLineCount(1).contains("true is both a program and an exported function", "'true {}'");
-        assertThat(shell.run(functions + "braid run 'true {}' ::: a")).isEqualTo(new Result(0, "not me\n", ""));
+        assertThat(shell.run(functions + "braid run true ::: a")).isEqualTo(new Result(0, "function\n", ""));
+        assertThat(shell.run(functions + "braid run env true ::: a")).isEqualTo(new Result(0, "", ""));
         assertThat(shell.run("hello() { :; }; braid run hello ::: a").status())
                 .as("the exit status for an unexported function").isEqualTo(127);
     }

@@ -63,6 +63,12 @@ class BatchTest {
             -X ssh {} uptime      → could run inputs as code
             -n2 'export x={}; ls' → could run inputs as code
             -n2 rm {}.bak         → use -N or -X
+            -n2 touch old/{}.bak  → use -N or -X
+            -m show {.}.png       → use -N or -X
+            -q -m touch new-{}    → use -N or -X
+            -n2 'cat "old/{}"'    → use -N or -X
+            -m ssh host ls old/{} → use -N or -X
+            -N2 touch '{} copy'   → use one input per job
             -n2                   → missing command
             -N x echo             → not a number of inputs
             -N2 echo {3}          → there are only 2 inputs
@@ -70,6 +76,47 @@ class BatchTest {
             """)
     void a_command_that_cannot_take_several_inputs_is_refused(String command, String reason) {
         assertThatThrownBy(() -> new Command().runLine("--dry-run " + command)).hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            -n2 echo old/{}.bak           → echo old/a b.bak
+            -n2 show --files={}           → show --files=a b
+            -n2 show 'Copying {}...'      → show 'Copying a' b...
+            -N2 touch old/{}.bak          → touch old/a.bak old/b.bak
+            -n 10 -I{} touch old/{}.bak   → touch old/a.bak
+            -n2 mv old/{1} {2}.bak        → mv old/a b.bak
+            -X -j1 echo {2} {1}           → echo b a
+            -N2 echo {1}                  → echo a
+            -X -j1 sh -c 'shift; ls $1' _ → sh -c 'shift; ls $1' _ a b
+            """)
+    void a_command_that_handles_its_inputs_as_written_is_accepted(String command, String firstJob) throws Exception {
+        Result result = new Command().runLine("--dry-run " + command + " ::: a b");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).startsWith(firstJob + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "-X echo {1}", "-q -m echo {1} {2}", "-X 'echo {-1}'", "-X -C , echo {1} {2}", "-N2 --header : echo {name}", "-X sh -c 'echo $1' _"
+    })
+    void a_job_fails_if_its_command_would_ignore_some_inputs(String command) throws Exception {
+        Result result = Command.reading("name\na,1\nb,2\n").runLine("-j1 " + command);
+
+        assertThat(result.status()).isOne();
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("other inputs would be ignored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "-q -X sh -c 'echo \"$@\"'", "-n2 bash -ec 'for f; do echo $f; done'", "-X bash -c 'f() { echo \"$@\"; }; f \"$@\"'",
+        "-X sh -c \"echo \\$@ | awk '{ print \\$0 }'\"", "nice sh -c 'echo $*'", "sh -c 'echo \"$1\"'"
+    })
+    void a_shell_that_would_lose_an_input_as_its_name_is_rejected_and_the_remedy_works(String command) throws Exception {
+        assertThatThrownBy(() -> new Command().runLine(command + " ::: a b")).hasMessageContaining("put _ after the script");
+        assertThat(new Command().runLine(command + " _ ::: a b").out().split("\\s")).containsExactly("a", "b");
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the warnings about commands that are valid but probably do not do what the user intended. */
+/** Tests the warnings about commands that may be mistakes, but that are correct for some programs. */
 class CommandWarningTest {
 
     @TempDir
@@ -27,27 +27,37 @@ class CommandWarningTest {
     @ParameterizedTest
     @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
             ssh {} uptime '|' wc                    → | is passed to ssh
+            gcloud compute ssh {} -- ls '|' wc      → | is passed to gcloud
+            echo {} '|' {#}                         → | is passed to echo
+            compare {} '>' 3                        → > is passed to compare
+            compare --operator '>' {} x             → > is passed to compare
+            csvcut -d ';' -c 1 {}                   → ; is passed to csvcut
+            datamash -t '|' sum 1                   → | is passed to datamash
+            echo '>' {}                             → > is passed to echo
+            logger '{} > limit'                     → > limit is passed to logger
+            psql -c 'commit;' test {}               → commit; is passed to psql
+            echo '> {}'                             → > {} is passed to echo
+            printf '%s\\n' x '>{}'                   → >{} is passed to printf
+            echo '<' {} '>'                         → < is passed to echo
+            -I{} sed 's/{.}/x/' {}                  → {.} is left as text
+            -I% fd . % -x convert {} {.}.png        → {.} is left as text
             -I{} kubectl get {} -o jsonpath={.}     → {.} is left as text
-            -I{} 'echo {} {/}'                      → {/} is left as text
-            zstd --rm {} -o '[x]{1}'                → [x]{1} are left as text
-            rm -f '{}/*.txt'                        → [b]/*.txt would match files
-            show '$(({%}-1))'                       → no shell runs the command
+            -I% show --format '{0} {1}' %           → {1} is left as text
+            git -C {} show main@{1}                 → @{1} is left as text
+            grep -E '^[a-z]+@{1}' {}                → @{1} is left as text
+            eslint '{}/*.txt'                       → [b]/*.txt would match files
+            tar --wildcards -xf a.tar '{}/*.txt'    → [b]/*.txt would match files
+            cp x '{}/[xy].txt'                      → [b]/[xy].txt would match files
             show '-i {} -o {}.out'                  → no shell runs the command
             show '"{}"'                             → no shell runs the command
-            -I{} bash -c 'echo {}'                  → bash -c '… "$1"' _ {}
-            -q -I% sudo sh -ec 'echo %'             → sh -c '… "$1"' _ %
-            docker exec db sh -c 'ls $(echo {})'    → to sh as code
-            "braid run -j 2 -I@ 'echo @ {}' ::: 1"  → to braid as code
-            -X -j1 gzip {1}                         → other inputs may be ignored
-            -X sh -c 'echo "$@"'                    → put _ after the script, as in sh -c '… "$@"' _
-            -n2 bash -ec 'for f; do ls $f; done' {} → the first input of each job becomes $0
-            -X sh -c "awk '{ print \\$0 }' \\$@"     → the first input of each job becomes $0
-            -X bash -c 'f() { ls "$@"; }; f "$@"'   → the first input of each job becomes $0
-            sudo sh -c 'echo $*'                    → the first input of each job becomes $0
+            show '~/{}'                             → no shell runs the command
+            make 'OUT=$(DIR)/{}'                    → no shell runs the command
             echo '"$(date) {}"'                     → no shell runs the command
-            parallel -a list echo {}                → to parallel as code
+            -I% sudo python3 -c 'open("%")'         → to python3 as code
+            sh -c "awk '/{}/' file"                 → to awk as code
+            sh -c 'f="{}"; eval ls $f'              → to eval as code
             """)
-    void a_likely_mistake_causes_one_warning(String command, String warning) throws Exception {
+    void a_possible_mistake_causes_one_warning(String command, String warning) throws Exception {
         Result result = dryRun(command);
 
         assertThat(result.status()).isZero();
@@ -61,7 +71,9 @@ class CommandWarningTest {
         "braid run -a {} echo {}", "'parallel echo ::: {}'", "show '--title=My {}'", "show '{\"id\":\"{}\"}'",
         "echo '\"{}\"'", "aws s3 sync . s3://b --exclude '*' --include '{}/*.txt'", "-X sh -c 'echo \"$@\"' _",
         "-X sh -c 'echo \"$0\" \"$@\"'", "sh -c 'echo \"$@\"' {} {}", "-X sh script.sh",
-        "bash -c 'log() { echo \"${p}$@\"; }; log started'"
+        "bash -c 'log() { echo \"${p}$@\"; }; log started'", "-I% find % -name '*.tmp' -exec rm {} ';'", "git show HEAD@{1}",
+        "expr {} '>' 3", "mlr --ifs ';' cat {}", "adb -s {} shell ls '|' wc", "-I% find % -exec sh -c 'mv {} {}.old' ';'",
+        "bash -c 'set -- x y; echo \"$@\"'", "bash -c 'function f { echo $1; }; f x'", "sh -c 'awk \"{ print \\$1 }\" file'"
     })
     void an_ordinary_command_causes_no_warning(String command) throws Exception {
         assertThat(dryRun(command).err()).isEmpty();

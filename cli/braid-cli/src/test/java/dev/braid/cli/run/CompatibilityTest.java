@@ -39,10 +39,10 @@ class CompatibilityTest {
     @Test
     void a_custom_placeholder_disables_the_default_placeholders() throws UsageException {
         assertThat(Command.reading("a\nb\n").run("-I%", "echo", "%{}%").out()).isEqualTo("a{}a\nb{}b\n");
-        assertThat(Command.reading("a\nb\n").run("-I", "{}", "echo", "{}.{.}").out()).isEqualTo("a.{.}\nb.{.}\n");
+        assertThat(Command.reading("a\nb\n").run("-qI", "{}", "echo", "{}.{.}").out()).isEqualTo("a.{.}\nb.{.}\n");
         assertThat(Command.reading("a\nb\n").run("--replace={}", "echo", "once").out()).isEqualTo("once\nonce\n");
-        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{.}").out()).as("--replace must take a value only after =")
-                .isEqualTo("a.{.}\nb.{.}\n");
+        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{2}").out()).as("--replace must take a value only after =")
+                .isEqualTo("a.{2}\nb.{2}\n");
     }
 
     @Test

@@ -13,12 +13,13 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests commands that would delete or overwrite files because a shell operator or an unexpanded placeholder is taken as a file name. */
+/** Tests commands that would write the wrong files, or none, because shell syntax or an unexpanded placeholder is taken literally. */
 class FileLossTest {
 
     @TempDir
@@ -51,8 +52,27 @@ class FileLossTest {
             mv {} x@{.}                                         → x@a,x@b
             -C '[.]' mv {1}.{2} '(x){1}'                        → (x)a,(x)b
             -C '[.]' "mv {1}.{2} '(x){1}'"                      → (x)a,(x)b
+            echo {} '>' {.}.out                                 → a.out,a.txt,b.out,b.txt
+            echo {} '>{.}.out'                                  → a.out,a.txt,b.out,b.txt
+            echo x '>'                                          → a.txt,b.txt
+            od {} -c '>' {.}.out                                → a.out,a.txt,b.out,b.txt
+            echo {} '|' tee {.}.out                             → a.out,a.txt,b.out,b.txt
+            od -N 1 {} '2>&1' '&& rm {}'                        → ´´
+            true '{};' rm {}                                    → ´´
+            touch '$(basename {} .txt).md'                      → a.md,a.txt,b.md,b.txt
+            touch '`basename {} .txt` 2'                        → a 2,a.txt,b 2,b.txt
+            touch '$PWD/{}.md'                                  → a.txt,a.txt.md,b.txt,b.txt.md
+            touch '"{.} 2"'                                     → a 2,a.txt,b 2,b.txt
+            -I% touch % {.}.png                                 → a.png,a.txt,b.png,b.txt
+            -I% touch {}.png %                                  → a.txt,a.txt.png,b.txt,b.txt.png
+            -n 10 -I{} touch {} {.}.png                         → a.png,a.txt,b.png,b.txt
+            -I{} dd if={} of={.}.png                            → a.png,a.txt,b.png,b.txt
+            -I{} 'dd if={} of={#}.png'                          → 1.png,2.png,a.txt,b.txt
+            -I{} sort {} -o {1}.out                             → a.txt,a.txt.out,b.txt,b.txt.out
+            dd if=/dev/null of=root@{1}                         → a.txt,b.txt,root@a.txt,root@b.txt
+            -C '[.]' dd if=/dev/null of=root@{1}                → a.txt,b.txt,root@a,root@b
             """)
-    void a_destructive_mistake_is_rejected_and_the_suggested_command_works(String command, String files) throws Exception {
+    void a_mistake_is_rejected_and_the_suggested_command_works(String command, String files) throws Exception {
         String message = Objects.requireNonNull(catchThrowableOfType(UsageException.class, () -> run(command)).getMessage());
         assertThat(files()).isEqualTo("a.txt,b.txt");
 
@@ -60,6 +80,49 @@ class FileLossTest {
 
         assertThat(corrected.status()).as(message + corrected.err()).isZero();
         assertThat(files()).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm -f '{.}*t'", "-k rm -f '{.}.tx?'", "-X -j1 rm -f '{.}.[a-z]xt'", "-n0 rm -f '*.txt'"})
+    void a_glob_that_would_match_fails_its_job_and_the_suggested_command_works(String command) throws Exception {
+        Result result = run(command);
+        assertThat(result.status()).isOne();
+        assertThat(files()).isEqualTo("a.txt,b.txt");
+
+        String corrected = result.err().lines().filter(line -> line.contains(" command: ")).findFirst().orElseThrow();
+        assertThat(new Command().runLine(corrected.replaceFirst(".* command: braid run ", "")).status()).isZero();
+        assertThat(files()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-X"})
+    void a_glob_is_noticed_even_if_only_a_late_input_has_a_match(String options) throws Exception {
+        Result result = Command.reading(Numbers.numbers(1, 40) + "a\n").runLine("--wd " + directory + " " + options + " rm -f '{}*.txt'");
+
+        assertThat(result.status()).isOne();
+        assertThat(result.err()).contains("instead of the files that match it");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            echo {} '>' {.}     → a.txt > a
+            echo '$(ls {})'     → $(ls a.txt)
+            -I% echo % {.}      → a.txt {.}
+            echo root@{1}       → root@{1} a.txt
+            """)
+    void the_q_option_confirms_that_text_is_literal(String command, String output) throws Exception {
+        assertThatThrownBy(() -> run(command)).hasMessageContaining("add -q");
+        assertThat(run("-q " + command).out()).startsWith(output + "\n");
+    }
+
+    @Test
+    void a_line_that_lists_several_files_stops_a_command_that_would_delete_none_of_them() throws Exception {
+        Result result = Command.reading("a.txt b.txt\n").runLine("--wd " + directory + " rm -f");
+
+        assertThat(result.status()).isOne();
+        assertThat(result.err()).contains("line 1", "--split-words");
+        assertThat(Command.reading("a.txt b.txt\n").runLine("--wd " + directory + " --split-words rm -f").status()).isZero();
+        assertThat(files()).isEmpty();
     }
 
     @ParameterizedTest

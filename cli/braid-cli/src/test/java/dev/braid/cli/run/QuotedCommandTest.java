@@ -221,11 +221,10 @@ class QuotedCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "eval echo {}", "eval echo", "sh -c 'echo {}'", "sudo -u me /bin/bash -ec \"ls {}\"", "ssh -p 22 host ls {}", "echo ls {} | sh",
-        "awk -F , '/{}/' f", "ssh host <<END¶ls {}¶END", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'",
-        "echo $(( $(basename {}) ))", "read n <<< {}; let n++", "sh -c \"ls `dirname {}`\"", "bash -s x <<< {}", "python3 - <<< {}"
+        "awk -F , '/{}/' f", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'", "echo $(( $(basename {}) ))",
+        "read n <<< {}; let n++", "sh -c \"ls `dirname {}`\"", "python3 - <<< {}", "printf 'ls \"%s\"' {} | sh"
     })
-    void a_script_that_evaluates_its_input_as_code_causes_one_warning(String script) throws Exception {
+    void input_that_becomes_code_in_a_way_that_cannot_be_checked_causes_one_warning(String script) throws Exception {
         assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("malicious input can run commands");
     }
 
@@ -261,18 +260,6 @@ class QuotedCommandTest {
         String commands = Files.readAllLines(log).stream().skip(1).map(entry -> entry.split("\t", -1)[8]).collect(Collectors.joining("\n"));
 
         assertThat(paste(commands)).isEqualTo(printed("a¶7"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"echo {}|cat", "cd .¶echo {} {%}", "echo $(({}))", "cat <<END¶{}¶END"})
-    void resuming_warns_about_changed_inputs_but_not_about_a_changed_script(String script) throws Exception {
-        String log = directory.resolve("log").toString();
-        run("--joblog", log, script, ":::", "11", "12");
-
-        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
-        assertThat(run("--joblog", log, "--resume", "set -e; " + script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
-        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "13").err()).hasLineCount(1)
-                .contains("the job log has a different job");
     }
 
     private Result run(String... arguments) throws UsageException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests input lines that are shell commands, and the warnings about shell syntax in commands that run without a shell. */
+/** Tests input lines that are shell commands, and shell syntax in commands that run without a shell. */
 class ScriptLinesTest {
 
     @TempDir
@@ -40,21 +40,18 @@ class ScriptLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"> | x", "a >> x", "| wc", "a && b", "a; b", "-c > x", "-l | wc", "-t | wc", "test > x", "find | wc", "-d 2> x"})
-    void a_shell_operator_passed_as_an_argument_causes_one_warning(String arguments) throws UsageException {
-        Result result = new Command().run(("echo {} " + arguments + " ::: a b").split(" "));
-
-        assertThat(result.out()).hasLineCount(2).startsWith("a " + arguments);
-        assertThat(result.err()).hasLineCount(1)
-                .contains(" is passed to echo as an argument, because no shell runs the command; to use a shell, quote");
+    @ValueSource(strings = {"a >> x", "| wc", "a && true", "a; ls", "-c > x", "-l | wc", "-t | wc", "test > x", "find | wc", "-d 2> x"})
+    void a_shell_operator_passed_as_an_argument_is_rejected(String arguments) {
+        assertThatThrownBy(() -> new Command().run(("echo {} " + arguments + " ::: a b").split(" ")))
+                .hasMessageContaining("no shell runs the command")
+                .hasMessageEndingWith("braid run 'echo {} " + arguments + "' ::: a b");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "|./tool", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
-    void an_argument_that_contains_a_shell_operator_and_its_operand_causes_one_warning(String argument) throws UsageException {
-        assertThat(new Command().run("echo", "{}", argument, ":::", "a", "b").err())
-                .hasLineCount(1)
-                .contains(argument + " is passed to echo as an argument", "quote the whole command");
+    @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
+    void an_argument_that_contains_a_shell_operator_and_its_operand_is_rejected(String argument) {
+        assertThatThrownBy(() -> new Command().run("show", "{}", argument, ":::", "a", "b"))
+                .hasMessageEndingWith("braid run 'show {} " + argument + "' ::: a b");
     }
 
     @ParameterizedTest
@@ -70,13 +67,6 @@ class ScriptLinesTest {
         assertThat(new Command().run("grep", "-c", ">", "{}", ":::", fasta.toString())).isEqualTo(new Result(0, "1\n", ""));
         assertThatThrownBy(() -> new Command().run("LC_ALL=C", "grep", ">", "{}", ":::", fasta.toString())).hasMessageContaining("twice");
         assertThat(fasta).hasContent(">a");
-    }
-
-    @Test
-    void a_placeholder_that_looks_like_Git_reflog_syntax_causes_one_warning() throws UsageException {
-        assertThat(new Command().run("echo", "root@{1}", ":::", "a", "b").err()).hasLineCount(1).contains("@{1} is left as text");
-        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a"))
-                .as("the result of the fix that the warning suggests").isEqualTo(new Result(0, "root@a\n", ""));
     }
 
     @Test

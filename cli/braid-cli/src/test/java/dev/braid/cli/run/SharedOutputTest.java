@@ -43,6 +43,23 @@ class SharedOutputTest {
         assertThat(directory.resolve("out")).hasContent("earlier\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "'tar cf out {}'", "'tar cf out'", "LC_ALL=C sort -o out", "'set -e; tar czf \"out\" {} && rm {}'", "'cat {} | sort -o out'",
+        "'tar cf - {} | gzip > out'", "'find {} | tar cf out -T - 2> /dev/null'", "sh -c 'tar cf out \"$@\"' _"
+    })
+    void a_simple_script_is_stopped_too_and_the_suggested_options_work(String command) throws Exception {
+        assertThat(run("a\nb\n", command).err()).contains("every job would overwrite out;", "-X -j 1");
+        assertThat(directory.resolve("out")).hasContent("earlier\n");
+
+        assertThat(run("a\nb\n", "-X -j 1 " + command)).isEqualTo(new Result(0, "", ""));
+    }
+
+    @Test
+    void the_q_option_is_not_suggested_for_a_script() throws Exception {
+        assertThat(run("a\nb\n", "'tar cf out {}'").err()).doesNotContain("-q");
+    }
+
     @Test
     void a_file_that_does_not_exist_yet_is_protected_too() throws Exception {
         assertThat(run("a\nb\n", "sort -o new").err()).contains("every job would overwrite new;");
@@ -73,10 +90,13 @@ class SharedOutputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "-q tar czf out", "'tar czf out {}'", "tar czf -", "tar cf /dev/null", "tar cf /dev/zero", "sort -o /dev/stdout", "tar cz",
+        "-q tar czf out", "tar czf -", "tar cf /dev/null", "tar cf /dev/zero", "sort -o /dev/stdout", "tar cz",
         "tar czf {}.tgz {}", "sort -o out.{#} {}", "tar rf out", "tar -xf out", "tar -tvf archive.c", "sort -m -o out out", "sort -T/foo",
         "--wd {} tar czf out .", "env -C {} tar czf out .", "-n0 sort -o out a", "curl -o out", "--header : tar czf {a}.tgz {a}",
-        "--cluster localhost:1 --no-secret tar czf out", "tar xf out", "sort -m -o out ./out", "--halt now,success=1 tar czf out"
+        "--cluster localhost:1 --no-secret tar czf out", "tar xf out", "sort -m -o out ./out", "--halt now,success=1 tar czf out",
+        "'cd {} && tar cf out .'", "'tar cf out {} && mv out {}.tar'", "'sort -o out {}; cat < out'", "'tar cf out {} && ./upload'",
+        "'tar cf $BRAID_SEQ.tar {}'", "'[ {} = a ] && tar cf out {}'", "'sort -o x.out {}; cat *.out'", "'tar c {} 2> out'",
+        "'tar c {} >> out'", "'tar c {} > {}.tar'", "'ls {} > out'", "sh -c 'tar cf \"$1.tar\" \"$1\"' _", "ssh {} tar cf out x"
     })
     void safe_or_explicitly_quoted_commands_are_accepted(String command) throws Exception {
         String options = command.startsWith("--cluster") ? "" : "--wd " + directory + " ";

@@ -55,8 +55,8 @@ class TagStringTest {
     }
 
     @Test
-    void an_ambiguous_placeholder_causes_one_warning() throws UsageException {
-        assertThat(Command.reading("a\nb\n").run("--tagstring", "root@{1}", "true").err()).hasLineCount(1).contains("@{1}");
+    void a_placeholder_after_an_at_sign_is_replaced() throws UsageException {
+        assertThat(Command.reading("a\n").run("--tagstring", "root@{1}", "echo")).isEqualTo(new Result(0, "root@a\ta\n", ""));
     }
 
     @Test

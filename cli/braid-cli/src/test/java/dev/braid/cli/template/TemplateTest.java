@@ -115,13 +115,13 @@ class TemplateTest {
             {1} main@{1},     bob main@{1},    1
             file=@{/},        file=@{/},       1
             """)
-    void a_placeholder_after_an_at_sign_is_expanded_unless_it_may_be_Git_reflog_syntax(String command, String filled, int warnings) {
-        Template template = Template.ofText(bytes(command.split(" ", -1)), Integer.MAX_VALUE);
+    void a_placeholder_after_an_at_sign_is_expanded_unless_it_may_be_Git_reflog_syntax(String command, String filled, int ambiguous) {
+        Template template = Template.withoutAppending(bytes(command.split(" ", -1)), Integer.MAX_VALUE);
         Job job = job(bytes("user", "host"), "bob", "h.org");
 
         assertThat(template.fillText(job, 1).text()).isEqualTo(filled);
         assertThat(template.problem(job)).isEmpty();
-        assertThat(template.warnings(job)).hasSize(warnings);
+        assertThat(template.ambiguousSymbols(job)).hasSize(ambiguous);
     }
 
     @Test
