@@ -95,7 +95,8 @@ public final class Training {
         for (String lines : List.of("a\n", "a\nb\n")) {
             Main.run(Stream.of("run", "--joblog", log, "--resume", "true").map(Bytes::of).toList(), console(lines, false));
         }
-        FdFile.delete(Bytes.of(log));
+        Main.run(Stream.of("run", "--joblog", log, "true").map(Bytes::of).toList(), console("a\n", false));
+        Folder.files(directory).forEach(file -> FdFile.delete(new Bytes(directory.latin1() + "/" + file)));
         Folder.delete(directory);
     }
 

@@ -61,9 +61,10 @@ public record JobResult(
         return form.fill(job, slot);
     }
 
-    /** Returns the command as one line that can be pasted into a shell. */
+    /** Returns the command as one line that can be pasted into a shell. If Braid refused to run it, it is commented out. */
     public String commandLine() {
-        return form.commandLine(job, slot);
+        String line = form.commandLine(job, slot);
+        return job.problem().isEmpty() || line.startsWith("# ") ? line : "# " + line;
     }
 
     public Duration duration() {

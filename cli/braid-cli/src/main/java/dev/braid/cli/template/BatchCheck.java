@@ -38,6 +38,8 @@ final class BatchCheck {
     /** Matches a directory or a file extension that is attached to a placeholder. */
     private static final Pattern PATH = Pattern.compile("/|\\.(?:\\w|" + Markers.ANY + ")");
 
+    private static final Pattern POSITION = Pattern.compile("\\{-?\\d*[./]*}");
+
     private BatchCheck() {}
 
     /** Returns an error message if an input could be executed as code, or empty if no such risk is detected. */
@@ -78,11 +80,12 @@ final class BatchCheck {
      */
     static Optional<String> unusedInputRefusal(MarkedCommand command, Job job) {
         boolean hasCount = job.batch().filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT).isEmpty();
-        if (job.inputCount() == 1 || job.isBlock() || (hasCount && job.columnNames().isEmpty())) {
-            return Optional.empty();
-        }
         String text = String.join(" ", command.words());
         List<Integer> inputs = Markers.indexesIn(text).filter(command::isInput).boxed().toList();
+        boolean usesNames = !job.columnNames().isEmpty() && !inputs.stream().map(command::symbol).allMatch(POSITION.asMatchPredicate());
+        if (job.inputCount() == 1 || job.isBlock() || (hasCount && !usesNames)) {
+            return Optional.empty();
+        }
         if (inputs.isEmpty() || hasList(command, text)) {
             return unusedParameterRefusal(command, job).filter(_ -> !hasCount);
         }

@@ -93,6 +93,11 @@ class PastedInputTest {
     }
 
     @Test
+    void a_refused_job_is_logged_as_a_comment_so_that_pasting_it_runs_nothing() throws Exception {
+        assertThat(run("--joblog - sh -c 'echo {}'", "a;b").out()).endsWith("\t# sh -c 'echo a;b'\n");
+    }
+
+    @Test
     void each_column_is_checked_by_itself() throws Exception {
         assertThat(run("-C , sh -c 'echo {}'", "a,b").out()).isEqualTo("a b\n");
         assertThat(run("-C , sh -c 'echo {1} \"{2}\"'", "a,b c").out()).isEqualTo("a b c\n");
