@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** The kind of data in a file that is about to be overwritten, as inferred from the start of the file. */
 public enum FileContent {
-    /** The file is missing, empty, or not a regular file. */
+    /** The file is missing, blank, or not a regular file. */
     NOTHING("nothing"),
     JSON_LINES("JSON lines"),
     JOB_LOG("a job log"),
@@ -19,6 +19,16 @@ public enum FileContent {
     OTHER("other data");
 
     private static final int HEAD_BYTES = 65_536;
+
+    // These match the files of all versions, even if a killed run has left them unfinished. They must not match other programs' files.
+    private static final String PAGE_START =
+            "^<!doctype html>\n<html lang=\"en\">\n<head>\n(<meta .*\n){1,5}<link rel=\"icon\" href=\"data:,\">\n<title>Braid</title>\n";
+    private static final String TRACE_START =
+            "^\\[\n(\n]$|\\{\"ph\":\"M\",\"name\":\"process_name\",\"pid\":\\d+,\"tid\":0,\"args\":\\{\"name\":\"braid run\"})";
+
+    /** Matches the header or, because {@code +FILE} has none, an entry. GNU parallel's logs match too, and their hosts may have spaces. */
+    private static final String JOB_LOG_START =
+            "^\n*(Seq\tHost\tStarttime\t|\\d+\t[^\t\n]+\t\\d+\\.\\d+\t *\\d+\\.\\d+(\t-?\\d+){4}\t)";
 
     private final String description;
 
@@ -31,35 +41,36 @@ public enum FileContent {
         if (!FileStatus.hasContent(file)) {
             return NOTHING;
         }
-        String head = head(file);
-        if (head.startsWith("<!doctype html>") && head.contains("<title>Braid")) {
-            return PAGE;
+        try (InputStream text = new TextStream(FdInput.open(file))) {
+            return ofHead(new String(text.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1));
+        } catch (IOException _) {
+            return OTHER;
         }
-        if (head.startsWith("[\n{\"ph\":")) {
-            return TRACE;
-        }
-        if (contains(head, "^(Seq\tHost\tStarttime\t|\\d+\t\\S+\t\\d+\\.\\d+\t *\\d+\\.\\d+(\t-?\\d+){4}\t)")) {
-            return JOB_LOG;
-        }
-        boolean isJson = contains(head, "\"seq\": ?\\d") || contains(file.latin1(), "\\.(jsonl|ndjson)(\\.(gz|bz2|xz|zst))?$");
-        return isJson ? JSON_LINES : OTHER;
     }
 
-    private static String head(Bytes file) {
-        try (InputStream text = new TextStream(FdInput.open(file))) {
-            return new String(text.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
+    private static FileContent ofHead(String head) {
+        if (head.isBlank() && head.length() < HEAD_BYTES) { // echo > FILE is a common way to empty a file
+            return NOTHING;
         }
+        if (contains(head, PAGE_START)) {
+            return PAGE;
+        }
+        if (contains(head, TRACE_START)) {
+            return TRACE;
+        }
+        if (contains(head, JOB_LOG_START)) {
+            return JOB_LOG;
+        }
+        return contains(head, "\"seq\": ?\\d") ? JSON_LINES : OTHER;
     }
 
     private static boolean contains(String text, String pattern) {
         return Pattern.compile(pattern).matcher(text).find();
     }
 
-    /** Returns whether the file contains data recorded by a run, such as a job log or a report, in a format other than {@code written}. */
-    public boolean isRecordOtherThan(FileContent written) {
-        return this != NOTHING && this != OTHER && this != written;
+    /** Returns whether a file with this content may be overwritten with {@code written}. */
+    public boolean isReplaceableBy(FileContent written) {
+        return this == NOTHING || this == written;
     }
 
     public String description() {

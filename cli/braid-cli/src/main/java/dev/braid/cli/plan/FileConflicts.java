@@ -44,8 +44,7 @@ public final class FileConflicts {
      * Checks the outputs of a run.
      *
      * @param arguments the command line that the options were parsed from
-     * @throws UsageException if an output file would overwrite an input, another output, or data that an earlier run recorded in a
-     *     different format
+     * @throws UsageException if an output file would overwrite an input, another output, or a file of another kind
      */
     public static void check(RunOptions options, List<Bytes> arguments, Console console) throws UsageException {
         var conflicts = new FileConflicts(options, arguments, console);
@@ -94,15 +93,19 @@ public final class FileConflicts {
         if (!isStreamWanted || existing != FileContent.NOTHING) {
             requireOther(option, file, streams());
         }
-        if (existing.isRecordOtherThan(written)) {
+        if (existing == FileContent.OTHER && written == FileContent.JOB_LOG && isLogAppended()) {
+            requireOther(option, file, commandFiles()); // +FILE may be a log that other programs write to as well
+        } else if (!existing.isReplaceableBy(written)) {
             throw new UsageException(
                     option + " " + file + ": it contains " + existing.description() + "; use another file, or delete it first");
         }
-        // Only unrecognized files are protected here, because a glob such as ::: * may match the previous run's log or report.
-        if (existing == FileContent.OTHER) {
-            requireOther(option, file, commandFiles());
-        }
         files.add(new UsedFile(file, "it is already used by " + option));
+    }
+
+    /** A resumed run appends too. It rejects a file that is no job log when it reads the file. */
+    private boolean isLogAppended() throws UsageException {
+        return options.records().resumption() != RunOptions.Resumption.NONE
+                || LogTarget.of(options.records()).orElseThrow().mode() == LogTarget.Mode.APPEND;
     }
 
     private List<UsedFile> streams() {

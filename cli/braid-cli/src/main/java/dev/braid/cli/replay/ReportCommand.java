@@ -112,7 +112,7 @@ public final class ReportCommand {
 
     private static ReportWriter create(Bytes page, Console console) throws UsageException {
         FileContent existing = FileContent.of(page);
-        if (existing.isRecordOtherThan(FileContent.PAGE)) {
+        if (!existing.isReplaceableBy(FileContent.PAGE)) {
             throw new UsageException(wouldReplace(page, existing));
         }
         try {
