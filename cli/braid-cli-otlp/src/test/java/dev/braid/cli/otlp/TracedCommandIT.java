@@ -83,12 +83,15 @@ class TracedCommandIT {
     }
 
     /**
-     * Checks four ways in which a secret could leak: as an argument, as a program name, as the input of a job whose failure cancels
-     * another job, and as the input of a failed job that halts the run only after its output has been printed.
+     * Checks the ways in which a secret could leak: as an argument, in either output stream, as a program name, as the input of a job whose
+     * failure cancels another job, and as the input of a failed job that halts the run only after its output has been printed.
      */
     @ParameterizedTest
     @ValueSource(strings = {
         "braid run -k sh -c 'exit 3' ::: s3cret",
+        "braid run --retries 2 cat ::: s3cret",
+        "braid run -k 'echo {}; exit 3' ::: s3cret",
+        "braid run --grace 0 'echo {}; sleep 86400 &' ::: s3cret",
         "braid run -k {} ::: 'curl -u me:s3cret' ./s3cret",
         "export FIFO=$(mktemp -u); mkfifo $FIFO; braid run -j 2 -- sh -c 'exec 3<>$FIFO; [ $1 = s3cret ] && read a <&3 && exit 5; echo >&3;"
                 + " exec sleep 86400' _ {} ::: s3cret b; status=$?; rm $FIFO; exit $status",
@@ -146,9 +149,9 @@ class TracedCommandIT {
     }
 
     @Test
-    void the_span_of_a_failed_job_records_its_exit_status_and_last_output_even_if_the_run_continues() throws Exception {
+    void the_span_of_a_failed_job_records_its_exit_status_and_on_request_its_last_output_even_if_the_run_continues() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
-            Result result = SHELL.run(environment(receiver), "seq 20 | braid run -k -j 2 -- sh -c '"
+            Result result = SHELL.run(environment(receiver), "seq 20 | BRAID_TRACE_COMMAND_ARGS=true braid run -k -j 2 -- sh -c '"
                     + "case $1 in 7) echo no such host >&2; exit 3;; 9) echo printed; kill -KILL $$;; esac' _ {}");
 
             assertThat(result.status()).isEqualTo(1);

@@ -32,20 +32,15 @@ public record EndedProcess(
         this(lineNumber, command, started, status, signal, result, failure, Transcript.NONE);
     }
 
-    /**
-     * Returns a copy without the command text, which may contain secrets. Unless the process started and has an exit status or a signal,
-     * the failure's detail is dropped too. It could reveal part of the command, such as the program that failed to start or the directory
-     * in which output could not be stored.
-     */
+    /** Returns a copy without the command, which may contain secrets, and without the output and error text, which may repeat them. */
     public EndedProcess withoutCommand() {
-        boolean hasEnded = started.isPresent() && (status.isPresent() || signal.isPresent());
-        return new EndedProcess(lineNumber, List.of(), started, status, signal, result, hasEnded ? failure : failure.map(Failure::withoutDetail));
+        return new EndedProcess(lineNumber, List.of(), started, status, signal, result, failure.map(Failure::withoutText));
     }
 
     /** The result of a job, as determined by its process. */
     public enum Result {
         SUCCESS,
-        /** The process exited with a nonzero status, was killed by a signal, timed out, or could not be started. */
+        /** The process exited with a nonzero status, was killed by a signal, timed out, could not be started, or left work running. */
         FAILURE,
         /** The process was terminated because the run was cancelled. */
         CANCELLED
@@ -62,7 +57,7 @@ public record EndedProcess(
     /**
      * The details of a failure.
      *
-     * @param type the exit status, the name of a signal, or {@code timeout}
+     * @param type the exit status, the name of a signal, {@code timeout}, {@code background_terminated} or {@code _OTHER}
      * @param message a description that never quotes the command
      * @param detail further information; empty if there is none
      * @param lastLines the last lines of standard error, or of standard output if standard error is empty
@@ -74,8 +69,8 @@ public record EndedProcess(
             this(type, message, detail, lastLines, Optional.empty());
         }
 
-        private Failure withoutDetail() {
-            return new Failure(type, message, "", lastLines, location);
+        private Failure withoutText() {
+            return new Failure(type, message, "", List.of(), location);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.braid.cli.trace;
 
 /**
  * The command and output of a failed or cancelled job, as shown in reports and on the dashboard. Exported traces do not use this
- * record, but they can still include the command and the last lines of output, which they take from {@link EndedProcess}.
+ * record. On request, they take the command and the last lines of output from {@link EndedProcess}.
  *
  * @param command a shell command that reruns the job; empty if the command could not be built
  * @param errors the job's standard error, with the middle omitted if it is long

@@ -26,13 +26,12 @@ class EndedProcessTest {
     }
 
     @Test
-    void withoutCommand_keeps_failure_details_only_if_the_process_ran_and_exited() {
-        EndedProcess started =
-                ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.of(127), "the job left background processes");
-        EndedProcess unkept = ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.empty(), "its output could not be stored: s3cret/1/stdout: No space left on device");
+    void withoutCommand_removes_the_output_because_error_messages_repeat_the_input() {
+        var process = new EndedProcess(
+                7, List.of("cat"), Optional.of(new StartedProcess("/bin/cat", 12)), OptionalInt.of(127), Optional.empty(), Result.FAILURE,
+                Optional.of(new Failure("127", "exit status 127", "s3cret", List.of("cat: s3cret: No such file or directory"))));
 
-        assertThat(started.withoutCommand().failure()).isEqualTo(started.failure());
-        assertThat(unkept.withoutCommand().failure()).isEqualTo(failure(""));
+        assertThat(process.withoutCommand().failure()).isEqualTo(failure(""));
     }
 
     private static EndedProcess ended(Optional<StartedProcess> started, OptionalInt status, String detail) {
