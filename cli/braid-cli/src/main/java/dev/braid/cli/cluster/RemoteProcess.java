@@ -24,7 +24,9 @@ final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeExcep
     private static void throwUnlessSucceeded(ProcessReply reply) {
         switch (reply) {
             case ProcessReply.Ended ended when ended.end().wasStopped() -> throw new JobFailedException("timed out", reply);
-            case ProcessReply.Ended ended when ended.end().termination().isSuccess() -> {}
+            case ProcessReply.Ended ended when ended.end().isSuccess() -> {}
+            case ProcessReply.Ended ended when ended.end().leftBackgroundProcesses() ->
+                    throw new JobFailedException("left background processes", reply);
             case ProcessReply.Ended ended -> throw new JobFailedException(ended.end().termination().describe(), reply);
             case ProcessReply.NotStarted(_, String message, _) -> throw new JobFailedException(message, reply);
             case ProcessReply.NotStored(String message) -> throw new JobFailedException(message, reply);

@@ -383,11 +383,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     @Override
-    public Duration grace() {
-        return grace;
-    }
-
-    @Override
     public void close() {
         cluster.close();
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum JobOutcome {
     /** The process exited with status 0. */
     OK,
-    /** The process exited with a nonzero status, was killed by a signal, or could not be started. */
+    /** The process exited with a nonzero status, was killed by a signal, could not be started, or left background processes running. */
     FAILED,
     /** The job exceeded its timeout. */
     TIMEOUT,

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the 1-based attempt number
  * @param member the address of the cluster member that ran the attempt; empty if none did
  * @param hasVerdict false if the failure is not the job's fault, because the cluster was unavailable or a machine lacked resources
- * @param termination null if the process was not started, or was killed because its output could not be stored
+ * @param termination null if the process was not started, was killed because its output could not be stored, or exited with 0 but had
+ *     its background processes terminated
  * @param problem further details for the user; empty if there are none
  * @param outputBytes the length of the standard output
  */

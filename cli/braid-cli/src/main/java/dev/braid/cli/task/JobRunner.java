@@ -13,7 +13,6 @@ import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.DurationText;
 import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.io.IOException;
@@ -41,6 +40,9 @@ public final class JobRunner {
         /** Called once, on any thread, as soon as the attempt has failed. The job's processes may still be running. */
         void onFailure();
     }
+
+    static final String BACKGROUND_TERMINATED = "its background processes outlived the --grace period and were terminated; let them"
+            + " finish with wait or a longer --grace, or start them with setsid to keep them running";
 
     private final JobCommand command;
     private final ProcessRunner processes;
@@ -171,7 +173,11 @@ public final class JobRunner {
             ProcessEnd end = processes.run(process, this::takeOutput, jobTrace.err(), this);
             signalWait = end.signalWait();
             output.finish();
-            return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
+            if (!end.leftBackgroundProcesses()) {
+                return result(outcome(end), end.termination(), "");
+            }
+            // A status of 0 is withheld, because whatever reads the job log or the JSON lines would take it for a success.
+            return result(outcome(end), end.termination().isSuccess() ? null : end.termination(), BACKGROUND_TERMINATED);
         }
 
         @Override
@@ -212,7 +218,7 @@ public final class JobRunner {
             if (end.wasStopped()) {
                 return hasTimedOutAtMember ? JobOutcome.TIMEOUT : outcomeOfStop(Context.current());
             }
-            return end.termination().isSuccess() ? JobOutcome.OK : JobOutcome.FAILED;
+            return end.isSuccess() ? JobOutcome.OK : JobOutcome.FAILED;
         }
 
         private void takeOutput(byte[] bytes, int length) throws IOException {
@@ -231,11 +237,6 @@ public final class JobRunner {
             variables.put("BRAID_SLOT", String.valueOf(slot));
             variables.put("PARALLEL_JOBSLOT", String.valueOf(slot));
             return variables;
-        }
-
-        private String describeBackgroundProcesses() {
-            return "the job left background processes, which were terminated " + DurationText.format(processes.grace())
-                    + " after it exited (see --grace)";
         }
 
         private static JobOutcome outcomeOfStop(Context context) {

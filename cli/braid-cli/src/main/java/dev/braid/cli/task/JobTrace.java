@@ -99,6 +99,8 @@ public final class JobTrace {
         if (result.outcome() == JobOutcome.TIMEOUT) {
             type = "timeout";
             message = "timed out";
+        } else if (termination.isEmpty() && result.problem().equals(JobRunner.BACKGROUND_TERMINATED)) {
+            type = "background_terminated";
         }
         return new Failure(type, message, result.problem(), lastLines, result.job().batch().map(Batch::location));
     }

@@ -70,6 +70,15 @@ class RemoteProcessRunnerTest {
         assertThatThrownBy(() -> new RemoteProcess().apply(request)).isInstanceOf(JobFailedException.class);
     }
 
+    @Test void a_job_whose_background_work_is_terminated_fails() {
+        byte[] request = ProcessCodec.write(new ProcessRequest(
+                words("sh", "-c", "sleep 1000 &"), Map.of(), Duration.ZERO, Optional.empty(), Duration.ZERO, List.of(),
+                ProcessRequest.NO_RESERVATION));
+
+        assertThatThrownBy(() -> new RemoteProcess().apply(request)).isInstanceOfSatisfying(
+                JobFailedException.class, thrown -> assertThat(((ProcessReply.Ended) thrown.reply()).end().isSuccess()).isFalse());
+    }
+
     @Test void a_full_member_declines_a_job_with_CancellationException() throws Exception {
         Job holder = holdSlot();
         byte[] request = ProcessCodec.write(request("true"));
