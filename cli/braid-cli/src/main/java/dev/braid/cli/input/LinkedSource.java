@@ -53,8 +53,8 @@ public final class LinkedSource extends DerivedSource {
             return row;
         } catch (IOException e) {
             hasRejected = true;
-            throw new InputException("--link cannot repeat the shorter list: " + e.getMessage() + "; use ::::+ to stop at the end of that"
-                    + " list, or set TMPDIR or --tmpdir to a directory on a disk with free space");
+            throw new InputException("--link cannot repeat the shorter list: " + e.getMessage()
+                    + "; set TMPDIR or --tmpdir to a directory on a disk with free space");
         }
     }
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,9 +31,25 @@ class JobSourcesTest {
     }
 
     @Test
-    void pairing_matches_lines_by_position_and_stops_at_the_end_of_the_shorter_list() {
-        assertThat(shown(new PairedSource(text("a\n\nc\n\n"), text("1\n\n3\n4\n5\n")))).containsExactly("1 a 1", "3 c 3");
-        assertThat(shown(new PairedSource(text("a\nb\n"), text("1\n\n\n")))).containsExactly("1 a 1");
+    void pairing_matches_lines_by_position_and_ignores_trailing_empty_lines() {
+        assertThat(shown(new PairedSource(text("a\n\nc\n\n"), text("1\n\n3")))).containsExactly("1 a 1", "3 c 3");
+    }
+
+    @Test
+    void no_pair_is_returned_once_the_lengths_are_known_to_differ() {
+        assertThatThrownBy(new PairedSource(list("a", "b"), list("1", "2", "3"))::next)
+                .hasMessageStartingWith("line 3 (\"3\") cannot be paired: the other list is shorter");
+    }
+
+    @Test
+    void a_list_that_is_closed_early_does_not_count_as_shorter() throws IOException {
+        try (var producer = new PipedOutputStream()) {
+            var pairs = new PairedSource(new StreamSource(new PipedInputStream(producer), Separator.NEWLINE), list("1"));
+
+            pairs.close();
+
+            assertThat(pairs.next()).isNull();
+        }
     }
 
     @Test
@@ -72,10 +91,7 @@ class JobSourcesTest {
 
     @Test
     void pairing_an_empty_line_with_a_non_empty_line_is_an_error() {
-        Input input = new Input(new PairedSource(text("a\n\nc\n"), text("1\n2\n3\n")));
-
-        assertThat(input.next().content().latin1()).isEqualTo("a 1");
-        assertThatThrownBy(input::hasNext).isInstanceOf(InputException.class)
+        assertThatThrownBy(() -> all(new PairedSource(text("a\n\nc\n"), text("1\n2\n3\n")))).isInstanceOf(InputException.class)
                 .hasMessageStartingWith("line 2 cannot be paired: it is empty in only one of the lists");
     }
 
@@ -112,7 +128,7 @@ class JobSourcesTest {
     @Test
     void the_job_count_is_final_once_the_input_is_exhausted() {
         for (JobSource source : List.of(
-                new CrossProductSource(text("a\nb\n"), text("1\n\n2\n3\n")), new PairedSource(text("a\n\nc\n"), list("1")))) {
+                new CrossProductSource(text("a\nb\n"), text("1\n\n2\n3\n")), new PairedSource(text("a\n\n"), list("1")))) {
             Input input = new Input(source);
             long count = Stream.generate(input::hasNext).takeWhile(hasNext -> hasNext).peek(_ -> input.next()).count();
 

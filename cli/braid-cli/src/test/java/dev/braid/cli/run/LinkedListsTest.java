@@ -36,7 +36,7 @@ class LinkedListsTest {
 
         assertThat(result.status()).isOne();
         assertThat(result.out()).isEqualTo(commands(ROWS));
-        assertThat(result.err()).contains("--link cannot repeat the shorter list", "memory-backed", "use ::::+");
+        assertThat(result.err()).contains("--link cannot repeat the shorter list", "memory-backed", "set TMPDIR");
     }
 
     @Test
