@@ -19,10 +19,22 @@ import org.jspecify.annotations.Nullable;
  * prints a message that completes the line. A guarded stream then blocks as if the producer had only paused, until the signal has cancelled
  * the run. No parser sees the false end or hands that text on, so none completes a partial line, record, batch or block. Thread-safe.
  *
- * <p>An input that ends inside a record gets two more checks. A service manager signals processes one by one, so the signal may still be on
- * its way. And {@code SIGQUIT} kills most producers, although it does not stop braid.
+ * <p>An input that ends inside a record gets three more checks. A service manager signals processes one by one, so the signal may still be
+ * on its way. {@code SIGQUIT} kills most producers, although it does not stop braid. And a producer that dies alone has written only whole
+ * buffers, so its output ends at a multiple of their size.
  */
 public final class PipeGuard implements AutoCloseable {
+
+    /** What the guarded streams consist of. */
+    public enum Records {
+        /** Lines, which rarely lack their final newline or NUL. */
+        LINES,
+        /** Blocks, or values with another delimiter. A complete input often ends without one, and a tar archive at a buffer boundary. */
+        OTHER
+    }
+
+    /** The output buffers of common programs and languages are multiples of this size. */
+    private static final int BUFFER_BYTES = 4096;
 
     /** Set by the launcher, because the JVM replaces the inherited disposition. The producer has presumably inherited it too. */
     private static final String IGNORES_QUIT = "braid.ignoresQuit";
@@ -33,6 +45,7 @@ public final class PipeGuard implements AutoCloseable {
      */
     private static final long BLOCKED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    private final Records records;
     private final SharedSignal signal;
     private final LongSupplier nanoTime;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -44,7 +57,8 @@ public final class PipeGuard implements AutoCloseable {
     @GuardedBy("this")
     private boolean hadQuit;
 
-    public PipeGuard(SharedSignal signal, LongSupplier nanoTime) {
+    public PipeGuard(Records records, SharedSignal signal, LongSupplier nanoTime) {
+        this.records = records;
         this.signal = signal;
         this.nanoTime = nanoTime;
     }
@@ -106,6 +120,7 @@ public final class PipeGuard implements AutoCloseable {
     /** Confined to the thread that reads it. */
     private final class GuardedStream extends FilterInputStream implements InputGuard {
 
+        private long byteCount;
         private long readNanos;
         private long lastReadNanos;
 
@@ -119,13 +134,17 @@ public final class PipeGuard implements AutoCloseable {
         @Override
         public int read() throws IOException {
             long start = nanoTime.getAsLong();
-            return afterRead(start, in.read());
+            int value = afterRead(start, in.read());
+            byteCount += value < 0 ? 0 : 1;
+            return value;
         }
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
             long start = nanoTime.getAsLong();
-            return afterRead(start, in.read(bytes, from, length));
+            int count = afterRead(start, in.read(bytes, from, length));
+            byteCount += Math.max(0, count);
+            return count;
         }
 
         private int afterRead(long start, int result) throws IOException {
@@ -149,6 +168,9 @@ public final class PipeGuard implements AutoCloseable {
         @Override
         public void confirmLastRecord() throws IOException {
             confirmEnd(readNanos); // if no read has blocked, the input was complete before it was read
+            if (records == Records.LINES && byteCount % BUFFER_BYTES == 0) {
+                throw TruncatedInputException.atBufferBoundary(byteCount);
+            }
         }
 
         @Override
@@ -162,7 +184,7 @@ public final class PipeGuard implements AutoCloseable {
                 requireNoStop();
             }
             if (hasQuit()) {
-                throw new TruncatedInputException();
+                throw TruncatedInputException.afterQuit();
             }
         }
     }

@@ -50,7 +50,7 @@ class PipeGuardTest {
         }
     });
 
-    private final PipeGuard guard = new PipeGuard(signal, () -> readerNanos += timePerRead.toNanos());
+    private final PipeGuard guard = new PipeGuard(PipeGuard.Records.LINES, signal, () -> readerNanos += timePerRead.toNanos());
     private InputStream in = InputStream.nullInputStream();
     private int writeEnd;
 
