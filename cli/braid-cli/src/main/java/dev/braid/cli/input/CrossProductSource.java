@@ -12,10 +12,14 @@ public final class CrossProductSource extends DerivedSource {
 
     private final JobSource inner;
 
+    /** Set by the thread that closes the input. The combinations are then only reported as skipped, and there may be billions. */
+    private volatile boolean isClosed;
+
     // Accessed only by the consumer thread.
     private @Nullable List<Job> innerJobs;
     private @Nullable Job outerJob;
     private int innerIndex;
+    private int countAfterClose;
 
     public CrossProductSource(JobSource outer, JobSource inner) {
         super(outer, inner);
@@ -24,9 +28,12 @@ public final class CrossProductSource extends DerivedSource {
 
     @Override
     public @Nullable Job next() {
-        List<Job> jobs = innerJobs == null ? readInner() : innerJobs;
-        innerJobs = jobs;
-        if (jobs.isEmpty()) {
+        if (innerJobs == null) {
+            innerJobs = List.of(); // stays empty if reading fails, because the rest of the list would get the wrong numbers
+            innerJobs = readInner();
+        }
+        List<Job> jobs = innerJobs;
+        if (jobs.isEmpty() || (isClosed && ++countAfterClose > MAX_JOBS_AFTER_CLOSE)) {
             return null;
         }
         if (outerJob == null || innerIndex == jobs.size()) {
@@ -47,9 +54,12 @@ public final class CrossProductSource extends DerivedSource {
         List<Job> jobs = new ArrayList<>();
         try {
             for (Job job = inner.next(); job != null; job = inner.next()) {
+                if (Thread.currentThread().isInterrupted()) {
+                    return List.of(); // the run was cancelled, and an endless list never blocks
+                }
                 jobs.add(job);
             }
-            return jobs;
+            return isClosed && !inner.isCountFinal() ? List.of() : jobs;
         } catch (OutOfMemoryError e) {
             jobs.clear();
             throw new InputException(
@@ -60,5 +70,11 @@ public final class CrossProductSource extends DerivedSource {
     @Override
     public long jobCount() {
         return source.jobCount() * inner.jobCount();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        super.close();
     }
 }
