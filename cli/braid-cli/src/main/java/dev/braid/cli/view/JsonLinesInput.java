@@ -8,7 +8,8 @@ import java.nio.charset.StandardCharsets;
  * Feeds a parser with JSON lines that may be corrupt or too large for memory. Not thread-safe.
  *
  * <p>A read never crosses the end of a line, so a parser that fails on one line has not consumed any of the next line. A long string, such
- * as a job's output, is split into several fields: {@code "stdout":"…","":"…","":"…"}.
+ * as a job's output, is split into several fields: {@code "stdout":"…","":"…","":"…"}. Such strings may be of any length, but the
+ * rest of a line is limited.
  */
 final class JsonLinesInput extends InputStream {
 
@@ -17,6 +18,10 @@ final class JsonLinesInput extends InputStream {
 
     private static final byte[] DIVISION = ("\",\"" + CONTINUATION + "\":\"").getBytes(StandardCharsets.US_ASCII);
     private static final int MAX_STRING_BYTES = 1 << 20;
+    private static final int MAX_ESCAPE_BYTES = 6;
+
+    /** The limit for the arrays and punctuation of a line. The longest row that a job can have takes a fraction of this. */
+    private static final int MAX_STRUCTURE_BYTES = 32 << 20;
 
     private final InputStream text;
     private final byte[] buffer = new byte[65_536];
@@ -31,8 +36,18 @@ final class JsonLinesInput extends InputStream {
     /** Whether the last byte was a backslash that begins an escape. */
     private boolean isEscaped;
 
-    /** The number of bytes since the last quotation mark. */
+    private boolean isInString;
+    private int arrayDepth;
+    private long lineNumber = 1;
+
+    /** The length of the current piece of a string that may be split, which is one outside any array. */
     private int stringBytes;
+
+    /** The number of bytes in the current line that belong to no such string. */
+    private int structureBytes;
+
+    /** The number of further bytes that may belong to the last escape sequence. */
+    private int escapeBytes;
 
     JsonLinesInput(InputStream text) {
         this.text = text;
@@ -70,18 +85,30 @@ final class JsonLinesInput extends InputStream {
         return position - begin;
     }
 
-    /**
-     * Returns whether to split a long string before this byte. Strings are split only at the start of an escape sequence, which is never in
-     * the middle of a character.
-     */
+    /** Returns whether to split a long string before this byte, which must not be inside an escape sequence or a UTF-8 character. */
     private boolean isDivision(byte next) {
-        return stringBytes > MAX_STRING_BYTES && next == '\\' && !isEscaped;
+        return stringBytes > MAX_STRING_BYTES && !isEscaped && (next == '\\' || (escapeBytes == 0 && (next & 0xc0) != 0x80));
     }
 
-    private void pass(byte next) {
-        isAtLineStart = next == '\n';
-        stringBytes = next == '"' && !isEscaped ? 0 : stringBytes + 1;
+    private void pass(byte next) throws IOException {
+        if (next == '"' && !isEscaped) {
+            isInString = !isInString;
+        } else if (!isInString && (next == '[' || next == ']')) {
+            arrayDepth += next == '[' ? 1 : -1;
+        }
         isEscaped = next == '\\' && !isEscaped;
+        escapeBytes = isEscaped ? MAX_ESCAPE_BYTES - 1 : Math.max(0, escapeBytes - 1);
+        stringBytes = isInString && arrayDepth == 0 ? stringBytes + 1 : 0;
+        if (stringBytes == 0 && ++structureBytes > MAX_STRUCTURE_BYTES) {
+            throw new IOException("line " + lineNumber + " has more than " + (MAX_STRUCTURE_BYTES >> 20)
+                    + " MB of arrays or other data besides a job's output; delete that line");
+        }
+        if (next == '\n') {
+            isAtLineStart = true;
+            isInString = false;
+            lineNumber++;
+            arrayDepth = stringBytes = structureBytes = 0;
+        }
     }
 
     /** Skips the rest of the current line, unless already at the start of a line. Returns false if the input ends first. */

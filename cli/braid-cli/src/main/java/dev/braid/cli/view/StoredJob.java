@@ -32,6 +32,9 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
+    /** A longer {@code argv} is dropped to bound memory. It is more than a job of several inputs gets, and too long to be displayed. */
+    private static final int MAX_ARGV_BYTES = 200_000;
+
     /**
      * The process that ran a job.
      *
@@ -67,7 +70,7 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         String start = "";
         String end = "";
         String runCommand = "";
-        var commandLine = new StringBuilder();
+        String commandLine = "";
         List<Bytes> argv = List.of();
         var out = new ExcerptSink((_, _) -> {});
         var err = new ExcerptSink((_, _) -> {});
@@ -77,7 +80,8 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         }
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String name = json.currentName();
-            field = name.equals(JsonLinesInput.CONTINUATION) ? field : name;
+            boolean isContinued = name.equals(JsonLinesInput.CONTINUATION);
+            field = isContinued ? field : name;
             if (json.nextToken() == JsonToken.VALUE_NULL) {
                 continue;
             }
@@ -85,10 +89,10 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
                 case "seq" -> number = json.getLongValue();
                 case "slot" -> slot = json.getIntValue();
                 case "member" -> member = json.getText();
-                case "input" -> text = json.getText();
+                case "input" -> text = isContinued ? text : json.getText();
                 case "argv" -> argv = readWords(json, word -> Bytes.of(word.getText()));
                 case "argv_base64" -> argv = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
-                case "command" -> commandLine.append(json.getText());
+                case "command" -> commandLine = isContinued ? "# the command is too long to show" : json.getText();
                 case "run_command" -> runCommand = json.getText();
                 case "outcome" -> outcome = json.getText();
                 case "problem" -> problem = json.getText();
@@ -108,7 +112,7 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {
             throw new IllegalArgumentException("a field is missing");
         }
-        Supplier<String> command = command(commandLine.toString(), argv);
+        Supplier<String> command = command(commandLine, argv);
         Outcome<?> result = switch (outcome) {
             case "timeout", "failed" -> new Outcome.Failure<>(
                     new ProcessFailure(outcome.equals("failed") ? ending : "timed out", problem, transcript(command, err, out)), 1);
@@ -143,19 +147,23 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         Bytes read(JsonParser word) throws IOException;
     }
 
-    /** Reads an array of strings. */
+    /** Reads an array of strings, or returns an empty list if it is too long to keep. */
     private static List<Bytes> readWords(JsonParser json, WordReader reader) throws IOException {
         List<Bytes> words = new ArrayList<>();
         if (!json.isExpectedStartArrayToken()) {
             throw new IllegalArgumentException("expected an array");
         }
+        long length = 0;
         while (json.nextToken() == JsonToken.VALUE_STRING) {
-            words.add(reader.read(json));
+            if (length <= MAX_ARGV_BYTES) {
+                words.add(reader.read(json));
+                length += words.getLast().latin1().length() + 1;
+            }
         }
         if (json.currentToken() != JsonToken.END_ARRAY) {
             throw new IllegalArgumentException("expected a string");
         }
-        return words;
+        return length <= MAX_ARGV_BYTES ? words : List.of();
     }
 
     /**

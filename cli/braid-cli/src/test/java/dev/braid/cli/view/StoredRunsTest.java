@@ -10,13 +10,17 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredRunsTest {
 
@@ -146,6 +150,32 @@ class StoredRunsTest {
 
         assertThat(counts()).containsExactly("1 1 0 0");
         assertThat(log).anyMatch(line -> line.contains(("1234567890".repeat(10) + "~~é~n").replace('~', '\\').repeat(300) + "the end\""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "€"})
+    void the_output_of_a_failed_job_may_be_one_line_that_exceeds_the_string_limit(String character) throws Exception {
+        read(LINES.get(1).replace("not \\u0007 found €", ("x".repeat(99) + character).repeat(210_000) + "the end"));
+
+        assertThat(counts()).containsExactly("0 1 0 0");
+        assertThat(log).anyMatch(line -> line.contains(character + "the end\""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"seq\":2,\"argv\":[", "{\"seq\":2,\"columns\":[[", "not JSON "})
+    void an_endless_array_is_refused(String start) {
+        Iterator<String> texts = Stream.concat(Stream.of(line(1), start), Stream.generate(() -> "\"a\",".repeat(1_000))).iterator();
+
+        assertThatThrownBy(() -> new StoredRuns(textOf(texts::next)).writeTo(sink)).hasMessageStartingWith("line 2 has more than 32 MB");
+    }
+
+    @Test
+    void a_job_may_have_a_million_columns() throws Exception {
+        String words = "[" + "\"a\",".repeat(1_000_000) + "\"" + "b".repeat(1_500_000) + "\"]";
+
+        read(LINES.get(1).replace("[\"sh\"]", words + ",\"columns\":" + words));
+
+        assertThat(counts()).containsExactly("0 1 0 0");
     }
 
     @Test
