@@ -5,6 +5,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +52,13 @@ public record Bytes(String latin1) {
         return new String(toArray(), StandardCharsets.UTF_8);
     }
 
-    /** Returns the bytes with escaped control characters. */
+    /** Returns the bytes with escaped control characters. Bytes that are not UTF-8 are kept, because their encoding is unknown. */
     public Bytes printable() {
-        return isText() ? of(toString()) : new Bytes(escape(latin1, c -> c < ' ' || c == 0x7f));
+        if (isText()) {
+            return of(toString());
+        }
+        Matcher c1Controls = Pattern.compile("\\xc2([\\x80-\\x9f])").matcher(escape(latin1, c -> c < ' ' || c == 0x7f));
+        return new Bytes(c1Controls.replaceAll(control -> Matcher.quoteReplacement(escape(control.group(1).charAt(0)))));
     }
 
     // equals and hashCode are handwritten because linking the generated methods would take 5% of the command's startup time.
