@@ -54,9 +54,6 @@ public final class CrossProductSource extends DerivedSource {
         List<Job> jobs = new ArrayList<>();
         try {
             for (Job job = inner.next(); job != null; job = inner.next()) {
-                if (Thread.currentThread().isInterrupted()) {
-                    return List.of(); // the run was cancelled, and an endless list never blocks
-                }
                 jobs.add(job);
             }
             return isClosed && !inner.isCountFinal() ? List.of() : jobs;
