@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.input.JobSource;
 import dev.braid.cli.run.Command.Result;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.util.Enumeration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,20 +28,8 @@ class StoppedRunTest {
     }
 
     @Test
-    void only_the_start_of_an_endless_input_is_reported() throws Exception {
-        var endless = new SequenceInputStream(new Enumeration<InputStream>() {
-            @Override
-            public boolean hasMoreElements() {
-                return true;
-            }
-
-            @Override
-            public InputStream nextElement() {
-                return Command.lines("y\n".repeat(30_000));
-            }
-        });
-
-        Result result = new Command().in(endless).runLine("-j1 --jsonl false");
+    void only_the_start_of_an_input_that_is_too_long_to_read_ahead_is_reported() throws Exception {
+        Result result = Command.reading("y\n".repeat(10_000_000)).runLine("-j1 --jsonl false");
 
         assertThat(result.out().lines().count()).isLessThan(2L * JobSource.MAX_JOBS_AFTER_CLOSE);
     }
