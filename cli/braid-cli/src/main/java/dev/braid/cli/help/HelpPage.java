@@ -62,7 +62,8 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             new Definition("::: LINE…", "use these arguments as the input lines"),
                             new Definition(":::: FILE…", """
                                     read lines from these files. Several inputs yield every combination of their lines; :::+ and ::::+
-                                    pair their lines with the previous input""")),
+                                    pair their lines with the previous input, which must be equally long. Arguments and regular files
+                                    are compared before any job starts""")),
                     Definitions.ofOptions(Section.INPUT.options()),
                     new Paragraph("""
                             Input may be UTF-8, or UTF-16 with a byte order mark. Lines may end with LF or CRLF, and empty lines are
@@ -84,8 +85,9 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Heading("Execution"),
                     Definitions.ofOptions(Section.EXECUTION.options()),
                     new Paragraph("""
-                            Background processes that outlive their job are terminated after the --grace period. Use setsid to keep
-                            one running. When braid terminates a job, it also terminates what the job started with setsid, unless
+                            Background processes that outlive their job by the --grace period, or by a second if that is longer, are
+                            terminated, and the job fails. Use wait to let them finish, or setsid to keep them running.
+                            When braid terminates a job, it also terminates what the job started with setsid, unless
                             braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts. SIGQUIT
                             is ignored, unless a piped input then ends inside a record (see Truncated input)."""),
                     new Heading("Cluster"),
@@ -160,7 +162,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             A JSON Lines file can be of any size, be truncated, or contain several consecutive runs. To read a pipe,
                             pass /dev/stdin as FILE. The report shows only each job's last attempt, and its commands omit the --wd
                             directory. If the first record has no run_command field, the report shows the first job's command in place
-                            of the run's."""),
+                            of the run's. A job's output may be of any length, but a line with more than 32 MB of arrays is rejected."""),
                     new Paragraph("braid run --report PAGE writes the report directly, with all attempts of retried jobs.")));
 
     private static final HelpPage SECRET = new HelpPage(

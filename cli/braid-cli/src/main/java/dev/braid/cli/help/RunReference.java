@@ -123,19 +123,26 @@ final class RunReference {
             new Paragraph("""
                     If the input ends like that after SIGQUIT has reached the group, the jobs that need the incomplete record are not run,
                     and the earlier ones finish. To continue, use --resume with the complete input. Braid misses a SIGQUIT that arrives
-                    while it is still starting."""));
+                    while it is still starting."""),
+            new Paragraph("""
+                    A killed producer's buffered output ends at a multiple of 4,096 bytes. If a pipe ends there, in a line without its
+                    newline or NUL, the job that needs that line is not run, the earlier ones finish, and the exit status is 1. This does
+                    not apply to --pipe or to other delimiters."""));
 
     private static final List<Part> JSON_LINES = List.of(
             new Heading("JSON Lines"),
             new Paragraph("""
-                    --jsonl prints an object for each job whose input was read. These fields are null if they have no value:"""),
+                    --jsonl prints an object for each job whose input was read. A stopped run lists only about 10,000 skipped jobs if
+                    it combines several inputs or has not read all its input. These fields are null if they have no value:"""),
             Definitions.of(
                     new Definition("seq, input", "the job number and the input line"),
                     new Definition("queued", "when the line was read, in UTC, such as 2026-12-22T01:22:28.407087114Z"),
                     new Definition("argv, slot", "the last attempt's arguments and slot number"),
                     new Definition("start, end", "the last attempt's start and end times"),
                     new Definition("command", "the command, ready to paste into a shell"),
-                    new Definition("exit, signal", "the exit status, or a signal such as SIGTERM"),
+                    new Definition("exit, signal", """
+                            the exit status, or a signal such as SIGTERM. A status of 0 is omitted if the job failed because of its
+                            background processes"""),
                     new Definition("outcome", "ok, failed, timeout, cancelled (stopped with the run) or skipped (never started)"),
                     new Definition("stdout, stderr", "the job's output"),
                     new Definition("run_command", "the braid run command line; null in all but one object, normally the first")),
@@ -161,8 +168,8 @@ final class RunReference {
                     """),
             new Paragraph("""
                     Seq is the job number, and Host is the member's address, or : for local jobs. Send is the block size, and Receive
-                    counts the bytes printed. Exitval is -1 after a timeout. A comment after the command identifies grouped or split
-                    inputs, or a block:"""),
+                    counts the bytes printed. Exitval is -1 after a timeout, or if a job failed only because of its background processes.
+                    A comment after the command identifies grouped or split inputs, or a block:"""),
             new Examples("""
                     md5sum 4 5 6 # inputs 4-6 crc32 60c07dfe (-X)
                     wc -l # bytes 0-975 of 3893 (--pipepart --block 974)
@@ -246,13 +253,13 @@ final class RunReference {
                     new Definition("inputs and outputs", """
                             a file from -a or ::::, redirected standard input, the cluster secret or another output, under any name or
                             link"""),
-                    new Definition("other run records", """
-                            JSON Lines, a job log, a report or a trace, if you are writing a different kind"""),
-                    new Definition("named files", """
-                            the program, or a file named in the command or after :::, unless it is an earlier output of the same kind""")),
+                    new Definition("files of another kind", """
+                            any regular file that is neither blank nor an earlier output of the same kind. GNU parallel's logs count as
+                            job logs""")),
             new Paragraph("""
-                    Other files are overwritten, even if an input line refers to them. --results never overwrites the run's inputs or
-                    other outputs. --dry-run does not check --joblog, --report or --trace."""),
+                    --joblog +FILE also appends to other data, unless that is JSON Lines, a report or a trace, or the command names the
+                    file. --results never overwrites the run's inputs or other outputs. --dry-run does not check --joblog, --report or
+                    --trace."""),
             new Paragraph("""
                     If several jobs would replace the same regular file with tar, jar or sort -o, the run stops with status 1 before
                     the first job starts (with --pipe or --pipe-part, before the second). This check covers scripts whose other
@@ -275,7 +282,7 @@ final class RunReference {
             new Paragraph("""
                     --link keeps a copy of each list that may have to wrap around, and moves long copies to TMPDIR. If TMPDIR is full,
                     unwritable or a tmpfs, it uses up to 128 MB of memory instead. A list that does not fit is an error only when it
-                    has to wrap around. ::::+ needs no copy, because it stops at the end of the shorter list."""),
+                    has to wrap around. ::::+ needs no copy."""),
             new Paragraph("""
                     A job fails if storing its output on a tmpfs would leave the container less than 16 MB. Braid does not limit the
                     jobs' own memory. --memfree and --load monitor the whole machine and ignore container limits."""),
@@ -322,7 +329,8 @@ final class RunReference {
                     new Definition("OTEL_JAVA_EXPORTER_OTLP_RETRY_DISABLED", """
                             true disables retries when the collector is busy or unreachable"""),
                     new Definition("BRAID_TRACE_COMMAND_ARGS", """
-                            true exports the arguments and the text of launch and input errors, which may all contain secrets"""),
+                            true exports the arguments, the text of launch and input errors, and the tail of a failed job's output,
+                            which may all contain secrets"""),
                     new Definition("BRAID_TRACE_FLUSH_TIMEOUT", "the seconds to wait for the final flush; the default is 5"),
                     new Definition("TRACEPARENT, TRACESTATE, BAGGAGE", """
                             the parent context. A job receives the first two for its own span, or for the run's if it has none, and
@@ -346,15 +354,15 @@ final class RunReference {
                     new Definition("process.exit.code", """
                             the exit status of the job or run; replaced by braid.process.signal if a signal killed the job"""),
                     new Definition("error.type", """
-                            the exit status, the signal name or timeout. If a failed job stops the run, the run has the same value"""),
+                            the exit status, the signal name, timeout or background_terminated. If a failed job stops the run, the run has
+                            the same value"""),
                     new Definition("braid.run.tasks.succeeded, .failed, .cancelled, .not_started", """
                             the counts from the summary; .not_started is set only if all input was read"""),
                     new Definition("braid.run.end", """
                             failed if a job or an input or output error stopped the run, completed after failures with -k or --halt
                             soon, deadline_exceeded after --timeout, and cancelled after a signal or a broken pipe""")),
             new Paragraph("""
-                    The tail of a failed job's output is always exported, in its span's status and in a braid.task.exception log
-                    record."""));
+                    A failure is described in its span's status and in a braid.task.exception log record."""));
 
     static final List<Part> PARTS =
             Stream.of(SCRIPTS, INPUT, JSON_LINES, JOB_LOG, OVERWRITING, RESOURCES, TRACING).flatMap(List::stream).toList();

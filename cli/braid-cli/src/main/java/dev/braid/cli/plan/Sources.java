@@ -12,6 +12,7 @@ import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.LinkedSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.PairedSource;
+import dev.braid.cli.input.Separator;
 import dev.braid.cli.input.SpillStore;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.process.PipeGuard;
@@ -110,6 +111,17 @@ public record Sources(
                 .toList();
     }
 
+    /** Returns what the input consists of, as far as the end of a pipe is concerned. */
+    public PipeGuard.Records records() {
+        Separator separator = switch (format) {
+            case LineFormat.Whole whole -> whole.separator();
+            case LineFormat.Columns columns -> columns.separator();
+            case LineFormat.Table _ -> Separator.NEWLINE;
+        };
+        boolean hasLines = blocks.isEmpty() && (separator.character() == '\n' || separator.character() == '\0');
+        return hasLines ? PipeGuard.Records.LINES : PipeGuard.Records.OTHER;
+    }
+
     public boolean hasStandardInput() {
         return parts.stream().anyMatch(part -> part.origin() instanceof Origin.StandardInput);
     }
@@ -126,6 +138,7 @@ public record Sources(
         if (blocks.isPresent()) {
             return blocks.get().open(parts.getFirst().origin(), console, pipes);
         }
+        new PairCheck(this, console, pipes).run();
         List<JobSource> groups = new ArrayList<>();
         boolean keepsFirstRow = header.isPresent() && !needsNames;
         for (int i = 0; i < parts.size(); i++) {
@@ -139,7 +152,7 @@ public record Sources(
             if (header.isPresent() && i < parts.size() - 1) {
                 source = new MappedSource(source, HeaderSource::aligned);
             }
-            groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);
+            groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source) : source);
         }
         return isLinked && groups.size() > 1
                 ? new LinkedSource(groups, new SpillStore(console.machine().memoryLimits(), console.temporaryFolder()))

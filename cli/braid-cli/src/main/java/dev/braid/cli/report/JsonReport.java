@@ -1,11 +1,13 @@
 package dev.braid.cli.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.braid.cli.input.Batch;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.ExcerptSink;
+import dev.braid.cli.output.JsonEscapes;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
@@ -33,7 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class JsonReport implements Report {
 
-    private final JsonFactory factory = new JsonFactory();
+    private final JsonFactory factory = new JsonFactoryBuilder().characterEscapes(new JsonEscapes()).build();
     private final Screen screen;
     private final ScratchSpace scratch;
     private final FailureText failures;

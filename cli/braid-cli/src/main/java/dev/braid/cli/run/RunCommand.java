@@ -105,7 +105,7 @@ public final class RunCommand {
                 FileConflicts.check(options, arguments, console);
             }
             try (RecordFiles files = RecordFiles.open(options, command, screen);
-                    PipeGuard pipes = new PipeGuard(signal, System::nanoTime)) {
+                    PipeGuard pipes = new PipeGuard(options.sources().records(), signal, System::nanoTime)) {
                 var reader = new JobReader(options, command, files, console, pipes, text -> screen.printError("braid run: " + text));
                 try (Input input = reader.jobs(arguments, ArgumentLimit.of(location()), () -> slots)) {
                     return options.isDryRun() ? dryRun(command, input, files) : run(command, reader, input, files);

@@ -91,7 +91,7 @@ record RunResult(int exitStatus, End end, String reason, String redactedReason, 
 
     static RunResult of(InputException failure) {
         String reason = String.valueOf(failure.getMessage());
-        return failure instanceof TruncatedInputException
+        return failure instanceof TruncatedInputException truncation && truncation.isAfterQuit()
                 ? bySignal(Signal.QUIT, reason)
                 : new RunResult(ExitStatus.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
     }

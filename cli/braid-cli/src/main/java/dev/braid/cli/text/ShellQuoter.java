@@ -32,7 +32,7 @@ public final class ShellQuoter {
         if (!bytes.isEmpty() && bytes.chars().allMatch(ShellQuoter::isPlain)) {
             return bytes;
         }
-        if (bytes.chars().noneMatch(c -> c < ' ' || c == 0x7f) && argument.isText()) {
+        if (argument.text().chars().noneMatch(Character::isISOControl) && argument.isText()) {
             return "'" + argument.text().replace("'", "'\\''") + "'";
         }
         return "$'" + bytes.chars().mapToObj(ShellQuoter::escape).collect(Collectors.joining()) + "'";

@@ -144,7 +144,8 @@ class CompatibilityTest {
             assertThat(result.status()).isEqualTo(1);
             assertThat(result.err()).startsWith("braid run: line 2 cannot be paired: it is empty in only one of the lists");
         });
-        assertThat(new Command().run("echo", ":::", "1", "2", "3", ":::+", "a", "b", ":::", "x", "y").out()).isEqualTo("1 a x\n1 a y\n2 b x\n2 b y\n");
+        assertThat(new Command().run("echo", ":::", "1", "2", ":::+", "a", "b", ":::", "x", "y").out())
+                .isEqualTo("1 a x\n1 a y\n2 b x\n2 b y\n");
         assertThat(Command.reading("a\nb\n").run("echo", ":::", "1", "2", "::::", "-").out()).isEqualTo("1 a\n1 b\n2 a\n2 b\n");
         assertThat(Command.reading("a\nb\n").run("--tag", "-a", "-", "echo", ":::", "1").out()).isEqualTo("a 1\ta 1\nb 1\tb 1\n");
     }

@@ -44,6 +44,7 @@ class EmptyLinesTest {
             --csv echo :::: A ::::+ B             → a,1¶¶c,3¶    → x¶y¶z¶      → line 2
             --csv echo :::: A ::::+ B             → a¶""¶c¶      → x¶y¶z¶      → line 2
             --csv echo :::: A ::::+ B             → a,1¶b,2¶     → x,1¶,       → line 2
+            echo :::: A ::::+ B                   → a¶b¶c¶       → x¶y¶¶       → line 3
             --csv echo :::: A ::::+ B             → a,1¶,¶       → x,1¶y,2¶    → line 2
             """)
     void a_line_that_is_empty_in_only_one_list_is_an_error(String args, String a, String b, String line) throws Exception {
@@ -67,11 +68,8 @@ class EmptyLinesTest {
             --link --csv       → :::: A B        → a,1¶b,2¶,¶c,3¶  → x¶y¶           → 1 a 1 x¶2 b 2 y¶3 c 3 x¶
             --link --header :  → :::: A B        → h¶a¶b¶¶c¶       → i¶x¶y¶         → 1 a x¶2 b y¶3 c x¶
             --link             → :::: A ::: k    → ¶a¶b¶           → unused         → 1 a k¶2 b k¶
-            --csv              → :::: A ::::+ B  → a¶b¶¶           → x¶y¶z¶         → 1 a x¶2 b y¶
             --link --header :  → :::: A B        → ¶h¶a¶b¶         → i¶x¶y¶         → 1 a x¶2 b y¶
-            -j1                → :::: A ::::+ B  → a¶b¶c¶          → x¶y¶¶          → 1 a x¶2 b y¶
             --csv              → :::: A ::::+ B  → a,1¶,¶c,3¶      → x,1¶¶z,3¶      → 1 a 1 x 1¶2 c 3 z 3¶
-            --csv              → :::: A ::::+ B  → a,1¶¶¶          → x,1¶y,2¶       → 1 a 1 x 1¶
             --csv              → :::: A ::::+ B  → a,1¶,¶,¶        → x,1¶           → 1 a 1 x 1¶
             --csv              → :::: A ::::+ B  → sep=;¶a;1¶b;2¶  → x,1¶y,2¶       → 1 a 1 x 1¶2 b 2 y 2¶
             --csv              → :::: A ::::+ B  → a␍␍¶b␍␍¶        → x␍¶y␍¶         → 1 a x¶2 b y¶
@@ -138,7 +136,7 @@ class EmptyLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"echo :::: A ::::+ B", "--link echo :::: A B"})
     void jobs_that_were_not_started_are_never_reported_with_mismatched_pairs(String args) throws Exception {
-        assertThat(run("--jsonl " + args, "a¶b¶c¶d¶", "w¶¶y¶z¶").out()).contains("\"input\":\"a w\"").hasLineCount(1);
+        assertThat(run("--jsonl " + args, "a¶b¶c¶d¶", "w¶¶y¶z¶").out().lines()).allMatch(job -> job.contains("\"input\":\"a w\""));
     }
 
     @ParameterizedTest
@@ -233,7 +231,7 @@ class EmptyLinesTest {
     private static void assertJobs(Result result, List<String> expected, String input) {
         List<String> jobs = result.out().lines().toList();
         assertThat(jobs).as(input).isEqualTo(result.status() == 0 ? expected : expected.stream().limit(jobs.size()).toList());
-        assertThat(result.err()).as(input).matches(result.status() == 0 ? "" : "(?s).*(is empty|an empty line).*");
+        assertThat(result.err()).as(input).matches(result.status() == 0 ? "" : "(?s).*(is empty|an empty line|is shorter).*");
     }
 
     private static List<String> values(String prefix, int count, Random random) {

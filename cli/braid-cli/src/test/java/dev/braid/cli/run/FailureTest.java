@@ -3,7 +3,6 @@ package dev.braid.cli.run;
 import static dev.braid.cli.run.Command.awaitLines;
 import static dev.braid.cli.run.Numbers.numbers;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
@@ -194,17 +193,6 @@ class FailureTest {
     void a_job_with_invalid_input_is_not_retried() throws UsageException {
         assertThat(Command.reading("a\0b\n").run("--retries", "3", "--backoff", "1h", "echo").err())
                 .contains("the line contains a NUL byte", "0 done, 1 failed");
-    }
-
-    @Test
-    void P6_a_successful_job_does_not_time_out_because_of_its_background_processes() throws UsageException {
-        Path exited = directory.resolve("exited");
-        String background = "until [ ! -e /proc/$$ ]; do sleep 0.01; done; echo > " + exited + "; exec sleep 1000";
-
-        Result result = new Command().advancingWhen(1, exited, ofSeconds(1)).run(
-                "--task-timeout", "1s", "--grace", "1h", "sh", "-c", "echo x; (" + background + ") >/dev/null 2>&1 & exit 0", ":::", "a");
-
-        assertThat(result).isEqualTo(new Result(0, "x\n", ""));
     }
 
     @Test

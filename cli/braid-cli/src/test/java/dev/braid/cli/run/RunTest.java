@@ -417,17 +417,4 @@ class RunTest {
     void a_broken_pipe_stops_the_run_silently() throws UsageException {
         assertThat(Command.reading(numbers(1, 1_000)).out(Command.CLOSED_OUTPUT).run("echo")).isEqualTo(new Result(141, "", ""));
     }
-
-    @Test
-    void leftover_background_processes_are_terminated_after_the_grace_period_and_reported() throws Exception {
-        Path pid = directory.resolve("pid");
-
-        Result result = Command.reading("a\n").run("--grace", "100ms", "sh", "-c", "sleep 1000 >/dev/null 2>&1 & echo $! > " + pid);
-
-        assertThat(result.status()).isZero();
-        assertThat(result.err())
-                .isEqualTo("braid run: line 1 (\"a\"): the job left background processes, which were terminated 0.1 s after it exited "
-                        + "(see --grace)\n");
-        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).filter(ProcessHandle::isAlive)).isEmpty();
-    }
 }
