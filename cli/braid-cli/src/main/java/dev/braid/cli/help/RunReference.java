@@ -198,19 +198,21 @@ final class RunReference {
                     whether braid was signaled too. If not, the job fails, and there is no such pause for the next minute.
                     On a cluster, only that job's member pauses."""),
             new Paragraph("""
-                    Only its owner can read a new log, because it contains the commands. FILE.braid-sums records a checksum of each job's
-                    input, and whether the run has finished. Unless it has, a run without --resume first moves the log, the checksums and
-                    the saved output to FILE.1, FILE.2 and so on. A log in a read-only directory has no checksums, and is replaced."""),
+                    Only its owner can read a new log, because it contains the commands. FILE.braid-sums records a checksum of each
+                    job's input, and whether the run has finished. Unless it has, a run without --resume first moves the log, the
+                    checksums and the saved output to FILE.1, FILE.2 and so on. A log in a read-only directory has no checksums, and
+                    is replaced."""),
             new Paragraph("""
                     A run locks its job log, so a second run with the same log exits with status 2 before it reads input or changes a
                     file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only reads the log. If
                     the file system does not support locks, braid warns and continues. GNU parallel ignores the lock."""),
             new Heading("Resuming"),
             new Paragraph("""
-                    The log alone determines which jobs have finished, and the last entry for each job number counts. The command and -j
-                    may change. Saved output is printed in order, or last if its line has left the input. A skipped job that has failed
-                    makes the exit status 1, unless the runs together have reached the --halt success count. How a job is matched
-                    depends on its kind:"""),
+                    The log alone determines which jobs have finished. The last entry for each job number counts, so a line runs again
+                    if a run that appended to +FILE without resuming has reused its number. The command and -j may change. Saved
+                    output is printed in order, or last if its line has left the input. A skipped job that has failed makes the exit
+                    status 1, unless the runs together have reached the --halt success count. How a job is matched depends on its
+                    kind:"""),
             Definitions.of(
                     new Definition("one line per job", """
                             by the checksum of its values, wherever it is in the input. Duplicate lines count separately. The index takes
@@ -232,9 +234,9 @@ final class RunReference {
                     For blocks, a change to --block, -N, -L, --recstart, --recend, --header or --skip-first-line is rejected before
                     any job starts."""),
             new Paragraph("""
-                    GNU parallel's --pipe logs, and --pipe-part logs without checksums, are verified only by block size. Logs that record
-                    no sizes, such as its --pipe-part logs, resume with a warning. Such a log is rejected if you use -L, if it has
-                    more blocks than the input, or if --block is negative, in which case the message gives the size to use."""),
+                    GNU parallel's --pipe logs, and --pipe-part logs without checksums, are verified only by block size. Logs that
+                    record no sizes, such as its --pipe-part logs, resume with a warning. Such a log is rejected if you use -L, if it
+                    has more blocks than the input, or if --block is negative, in which case the message gives the size to use."""),
             new Paragraph("""
                     Finish an -X, -m or --pipe-part run with the tool that started it. GNU parallel ignores the comments, and its
                     block boundaries can differ by one record."""),
@@ -242,8 +244,8 @@ final class RunReference {
             new Paragraph("""
                     A resumed run adds to its own --results directory. Any other run first moves the jobs' stdout and stderr files to
                     DIR.1, DIR.2 and so on, or to DIR/.earlier.1 if DIR is the working directory or a mount point, or its parent is
-                    read-only. They are deleted at the end only if the new run has finished a job for each of their inputs, as recorded
-                    in DIR/.braid-sums. Two runs cannot use a directory at the same time."""));
+                    read-only. They are deleted at the end only if the new run has repeated all of their inputs, as recorded in
+                    DIR/.braid-sums. Two runs cannot use a directory at the same time."""));
 
     private static final List<Part> OVERWRITING = List.of(
             new Heading("Overwrite protection"),

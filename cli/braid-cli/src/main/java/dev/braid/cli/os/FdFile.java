@@ -72,6 +72,11 @@ public final class FdFile extends OutputStream {
         }
     }
 
+    /** Opens a file for appending, creating it if necessary. */
+    public static FdFile append(Bytes name) throws IOException {
+        return open(name, READ_AND_WRITE | APPEND, DEFAULT_MODE);
+    }
+
     /** Opens a file for appending. If it has to be created, only this user may read it. */
     public static FdFile appendPrivate(Bytes name) throws IOException {
         return open(name, READ_AND_WRITE | APPEND, OWNER_ONLY);

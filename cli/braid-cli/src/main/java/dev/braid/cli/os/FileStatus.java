@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 
 /** Checks the existence, ownership and permissions of files. */
 public final class FileStatus {
@@ -58,6 +59,13 @@ public final class FileStatus {
             return file.isRegular();
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Returns when a file was last modified. */
+    public static FileTime lastModified(Bytes name) throws IOException {
+        try (FdFile file = FdFile.inspect(name)) {
+            return Files.getLastModifiedTime(file.opened());
         }
     }
 

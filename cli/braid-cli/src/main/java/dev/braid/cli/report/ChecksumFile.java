@@ -35,7 +35,19 @@ public final class ChecksumFile implements AutoCloseable {
     private static final String HEADER = "Seq\tChecksum\tStarttime";
     private static final Pattern LINE = Pattern.compile("([1-9]\\d{0,8})\t(\\p{XDigit}{16})\t(.+)");
 
-    record Line(int number, long checksum, String startTime) {}
+    record Line(int number, long checksum, String startTime) {
+
+        boolean isFinished() {
+            return !startTime.equals(UNFINISHED);
+        }
+    }
+
+    /** Opens a file for appending, with the permissions of the data that it describes. */
+    @FunctionalInterface
+    public interface Opener {
+
+        FdFile open(Bytes name) throws IOException;
+    }
 
     private final Bytes name;
     private final FdFile file;
@@ -85,11 +97,11 @@ public final class ChecksumFile implements AutoCloseable {
      *
      * @throws IOException if the file cannot be written, or holds something else
      */
-    public static ChecksumFile open(Bytes name) throws IOException {
+    public static ChecksumFile open(Bytes name, Opener opener) throws IOException {
         if (FileIdentity.of(name).isEmpty() || (FileStatus.hasContent(name) && !hasHeader(name))) {
             throw new IOException(name + ": not a checksum file");
         }
-        var checksums = new ChecksumFile(name, FdFile.appendPrivate(name));
+        var checksums = new ChecksumFile(name, opener.open(name));
         checksums.write("");
         return checksums;
     }
@@ -121,6 +133,11 @@ public final class ChecksumFile implements AutoCloseable {
             lines.append(number).append('\t').append(HexFormat.of().toHexDigits(checksum)).append('\t').append(startTime).append('\n');
         }
         write(lines.toString());
+    }
+
+    /** Updates the modification time. */
+    void touch() {
+        write("\n");
     }
 
     /** Records that the run has left nothing to do. */

@@ -6,6 +6,7 @@ import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,13 +15,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The output of an earlier run, after it has been moved out of a {@link ResultDirectory}. Only the files that Braid wrote are moved, because
- * the directory may also hold the user's own.
+ * The output of an earlier run, after it has been moved out of a {@link ResultDirectory}. Only the files that Braid wrote are moved,
+ * because the directory may also hold the user's own.
+ *
+ * @param isRecorded false if a file is newer than the checksums, so that another program may have written it
  */
-record EarlierResults(Bytes directory) {
+record EarlierResults(Bytes directory, boolean isRecorded) {
 
     private static final Pattern JOB = Pattern.compile("[1-9]\\d{0,8}");
     private static final List<String> STREAMS = List.of("stdout", "stderr");
+    private static final long UNRECORDED = 1;
+    private static final long RECORDED = 2;
 
     /**
      * Moves the output in {@code DIR} to {@code DIR.1}, {@code DIR.2} and so on. Uses {@code DIR/.earlier.1} instead if {@code DIR} is the
@@ -35,14 +40,17 @@ record EarlierResults(Bytes directory) {
         Optional<Bytes> sibling = path.equals(FileIdentity.resolve(Bytes.of("."))) ? Optional.empty() : tryCreateSibling(path);
         Bytes target = sibling.isPresent() ? sibling.get() : createUnused(child(path, ".earlier"));
         FdFile.copy(ResultDirectory.checksumsIn(results), ResultDirectory.checksumsIn(target));
+        FileTime recorded = FileStatus.lastModified(ResultDirectory.checksumsIn(results));
+        boolean isRecorded = true;
         for (String job : jobs) {
             Folder.createAll(child(target, job));
             for (String file : outputsOf(results, job).toList()) {
+                isRecorded &= FileStatus.lastModified(child(results, file)).compareTo(recorded) <= 0;
                 FdFile.move(child(results, file), child(target, file));
             }
             Folder.delete(child(results, job));
         }
-        return Optional.of(new EarlierResults(target));
+        return Optional.of(new EarlierResults(target, isRecorded));
     }
 
     private static Stream<String> jobsIn(Bytes results) {
@@ -82,20 +90,23 @@ record EarlierResults(Bytes directory) {
         }
     }
 
-    /** Deletes the output if all of it is for inputs that are listed in the given checksum file. Returns whether it was deleted. */
+    /** Deletes the output if each of its jobs has got at least as far in the run with the given checksums. Returns whether it did. */
     boolean deleteIfRepeatedIn(Bytes checksums) {
-        var inputs = new SparseArray();
+        var keys = new SparseArray();
         var count = new AtomicLong();
-        ChecksumFile.read(checksums, line -> inputs.set(count.incrementAndGet(), line.checksum()));
-        var repeated = new ChecksumIndex(inputs);
-        var recordedJobs = new SparseArray();
+        ChecksumFile.read(checksums, line -> keys.set(count.incrementAndGet(), keyOf(line)));
+        var repeated = new ChecksumIndex(keys);
+        List<String> jobs = jobsIn(directory).toList();
+        var states = new SparseArray();
+        jobs.forEach(job -> states.set(Integer.parseInt(job), UNRECORDED));
         var hasOtherInput = new AtomicBoolean();
         ChecksumFile.read(ResultDirectory.checksumsIn(directory), line -> {
-            recordedJobs.set(line.number(), 1);
-            hasOtherInput.compareAndSet(false, !repeated.contains(line.checksum()));
+            if (states.get(line.number()) != 0) {
+                states.set(line.number(), RECORDED);
+                hasOtherInput.compareAndSet(false, !repeated.contains(keyOf(line)));
+            }
         });
-        List<String> jobs = jobsIn(directory).toList();
-        if (hasOtherInput.get() || jobs.stream().anyMatch(job -> recordedJobs.get(Integer.parseInt(job)) == 0)) {
+        if (!isRecorded || hasOtherInput.get() || states.descendingIndexes().anyMatch(job -> states.get(job) == UNRECORDED)) {
             return false;
         }
         for (String job : jobs) {
@@ -105,6 +116,10 @@ record EarlierResults(Bytes directory) {
         FdFile.delete(ResultDirectory.checksumsIn(directory));
         Folder.delete(directory);
         return true;
+    }
+
+    private static long keyOf(ChecksumFile.Line line) {
+        return line.isFinished() ? line.checksum() : -line.checksum();
     }
 
     private static Bytes child(Bytes parent, String name) {

@@ -18,7 +18,7 @@ public final class InterruptedLog {
      * Saves the log as {@code FILE.1}, {@code FILE.2} and so on, with its checksums and unprinted output, unless its run is known to have
      * finished. The log is copied, so that the original keeps its lock and its links.
      *
-     * @param checksums empty if no file can be created beside the log, so that nothing is known about its run and there is no room for a copy
+     * @param checksums empty if no file can be created beside the log, in which case no copy can be either
      * @return the name of the copy, if one was made
      */
     public static Optional<Bytes> moveAside(Bytes log, long size, Optional<ChecksumFile> checksums, WaitingOutputs waiting)

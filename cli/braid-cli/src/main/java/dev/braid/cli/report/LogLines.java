@@ -16,7 +16,7 @@ final class LogLines {
     @FunctionalInterface
     interface Visitor {
 
-        /** @param line one char per byte, without the line ending */
+        /** Receives a line with one char per byte, and without its line ending. */
         void visit(String line, long offset) throws IOException;
     }
 

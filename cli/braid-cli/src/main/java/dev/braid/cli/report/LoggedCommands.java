@@ -74,7 +74,8 @@ final class LoggedCommands {
         }
         List<Bytes> inOtherSlot = words(form, job, 2);
         List<Integer> differing = IntStream.range(0, command.size())
-                .filter(i -> isSameAt(i, command, inOtherSlot) && !(logged.size() == command.size() && hasValue(logged.get(i), command.get(i))))
+                .filter(i -> isSameAt(i, command, inOtherSlot))
+                .filter(i -> logged.size() != command.size() || !hasValue(logged.get(i), command.get(i)))
                 .boxed()
                 .toList();
         if (differing.isEmpty()) {
@@ -84,14 +85,15 @@ final class LoggedCommands {
         List<Bytes> withOtherInput = words(form, form.problem(other).isEmpty() ? other : job.replacing(IMPOSSIBLE_NUMBER), 1);
         boolean isSameCommand = logged.size() == command.size() && withOtherInput.size() == command.size()
                 && differing.stream().allMatch(i -> fits(logged.get(i), withOtherInput.get(i)));
-        if (isSameCommand) {
-            return differing.stream().allMatch(i -> logged.get(i).equals(job.content())); // only the placeholder has changed
+        if (isSameCommand) { // unless the whole line is still in its place, and only a placeholder has changed
+            return IntStream.range(0, command.size()).anyMatch(i -> logged.get(i).equals(job.content())
+                    && (command.get(i).equals(job.content()) ? !isSameAt(i, command, withOtherInput) : differing.size() == 1));
         }
         Stream<Bytes> ownWords = command.stream().filter(word -> !withOtherInput.contains(word));
         Stream<Bytes> forms = Stream.concat(FORMS.fill(job, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(job.content()))));
         Bytes text = Bytes.join(logged);
         return Stream.concat(ownWords, forms).anyMatch(word -> logged.contains(word) || text.equals(word))
-                || job.arguments().stream().allMatch(argument -> containsToken(text, argument))
+                || withOtherInput.stream().anyMatch(pattern -> hasOtherPrefix(logged, job.content(), pattern))
                 || command.equals(withOtherInput)
                 || line.equals(read(job.number() - 1))
                 || line.equals(read(job.number() + 1));
@@ -113,9 +115,11 @@ final class LoggedCommands {
         return new Bytes(window.substring(from, Math.min(window.length(), from + length)));
     }
 
-    /** GNU parallel quotes a value even if its placeholder is already in quotes. */
+    /** GNU parallel quotes a value even if its placeholder is already in quotes, and Braid has logged the CRLF in a CSV field as LF. */
     private static boolean hasValue(Bytes loggedWord, Bytes value) {
-        return loggedWord.equals(value) || Bytes.join(ShellQuoter.unquote(loggedWord)).equals(value);
+        return loggedWord.equals(value)
+                || loggedWord.latin1().equals(value.latin1().replace("\r\n", "\n"))
+                || Bytes.join(ShellQuoter.unquote(loggedWord)).equals(value);
     }
 
     /** Returns whether the word has the text that surrounds the dummy argument in {@code pattern}. */
@@ -124,10 +128,14 @@ final class LoggedCommands {
         return texts.length > 1 && word.latin1().startsWith(texts[0]) && word.latin1().endsWith(texts[texts.length - 1]);
     }
 
-    /** Returns whether the value is part of a longer word, such as a URL, but not of a longer number or run of letters. */
-    private static boolean containsToken(Bytes text, Bytes value) {
-        String letterOrDigitBoundary = "(?!(?<=\\d)\\d|(?<=\\p{Alpha})\\p{Alpha})";
-        return Pattern.compile(letterOrDigitBoundary + Pattern.quote(value.latin1()) + letterOrDigitBoundary).matcher(text.latin1()).find();
+    /** Returns whether a logged word differs only in the text before the input, as after a change of directory or host. */
+    private static boolean hasOtherPrefix(List<Bytes> logged, Bytes input, Bytes pattern) {
+        String[] texts = DUMMY.split(pattern.latin1(), -1);
+        if (texts.length == 1) {
+            return false;
+        }
+        Pattern end = Pattern.compile("(?<![\\p{Alnum} ])" + Pattern.quote(input.latin1() + texts[texts.length - 1]) + "\\z");
+        return logged.stream().anyMatch(word -> end.matcher(word.latin1()).find());
     }
 
     private static List<Bytes> words(CommandForm form, Job job, int slot) {

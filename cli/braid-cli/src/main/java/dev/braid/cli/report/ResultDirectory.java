@@ -1,6 +1,7 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Job;
+import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.text.Bytes;
@@ -44,7 +45,7 @@ public final class ResultDirectory implements AutoCloseable {
         }
         ChecksumFile checksums;
         try {
-            checksums = ChecksumFile.open(checksumsIn(directory));
+            checksums = ChecksumFile.open(checksumsIn(directory), FdFile::append);
         } catch (IOException e) {
             throw new IOException("cannot write to " + directory + ": " + e.getMessage(), e);
         }
@@ -88,7 +89,7 @@ public final class ResultDirectory implements AutoCloseable {
         }
     }
 
-    /** Records that the directory holds the complete output for these inputs. */
+    /** Records that the directory holds output for these inputs, which is complete unless the job is unfinished. */
     public void record(long number, String startTime, long... inputs) {
         if (isOwn) {
             checksums.append(number, startTime, inputs);
@@ -102,6 +103,9 @@ public final class ResultDirectory implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isOwn) {
+            checksums.touch(); // a cancelled job's output must not look as if another program had written it
+        }
         checksums.close();
     }
 }

@@ -71,7 +71,7 @@ public final class WaitingOutputs implements AutoCloseable {
         return Optional.of(stored((int) number));
     }
 
-    /** Prints the output that an earlier run left for jobs whose lines are no longer in the input. All other jobs must have been printed. */
+    /** Prints the output that an earlier run left for lines that are no longer in the input. All other jobs must have been printed. */
     public void printRest() {
         left.stream().mapToObj(this::stored).forEach(output -> {
             output.printOutput(screen);

@@ -54,7 +54,8 @@ final class HaltLimit {
             count++;
             lastJob = job;
         }
-        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveJob == null && lastJob != null && reaches(count, input.jobCount());
+        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveJob == null && lastJob != null
+                && reaches(count, input.jobCount());
         if (isNew) {
             decisiveJob = lastJob;
             countAtLimit = count;

@@ -137,7 +137,7 @@ final class JobLogFiles implements AutoCloseable {
 
     private Optional<ChecksumFile> tryOpenChecksums() {
         try {
-            return Optional.of(ChecksumFile.open(ChecksumFile.nameFor(target.name())));
+            return Optional.of(ChecksumFile.open(ChecksumFile.nameFor(target.name()), FdFile::appendPrivate));
         } catch (IOException e) {
             return Optional.empty(); // the log can still be resumed, like one that GNU parallel wrote
         }
@@ -147,7 +147,8 @@ final class JobLogFiles implements AutoCloseable {
         try {
             InterruptedLog.moveAside(target.name(), size, checksums, waiting.orElseThrow()).ifPresent(copy -> screen.printError(
                     "braid run: the job log " + target.name() + " may belong to an unfinished run, so it was moved to " + copy
-                            + "; to continue that run, use --resume --joblog " + ShellQuoter.quote(copy)));
+                            + "; to continue that run, use --resume --joblog " + ShellQuoter.quote(copy)
+                            + (records.results().isPresent() ? ", with --results set to where its output is moved" : "")));
         } catch (IOException e) {
             throw target.invalid("the log of an unfinished run cannot be moved aside: " + e.getMessage()
                     + "; add --resume to continue that run, or use another file");

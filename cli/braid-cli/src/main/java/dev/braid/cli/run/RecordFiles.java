@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.InputChecksum;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Job;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Decides which jobs an earlier run has completed, and records this run's jobs in the job log and in {@code --results}. Thread-safe. */
 final class RecordFiles implements AutoCloseable {
@@ -195,7 +197,10 @@ final class RecordFiles implements AutoCloseable {
             log.flatMap(JobLogFiles::checksums)
                     .ifPresent(file -> file.append(job.number(), ChecksumFile.UNFINISHED, InputChecksum.of(job.arguments())));
         }
-        results.filter(directory -> !directory.replacesInputOf(job)).ifPresent(RecordFiles::takeOver);
+        if (results.isPresent() && !results.get().replacesInputOf(job)) {
+            takeOver(results.get());
+            results.get().record(job.number(), ChecksumFile.UNFINISHED, job.isBlock() ? new long[0] : resultChecksums(job));
+        }
     }
 
     private static void takeOver(ResultDirectory directory) {
@@ -234,20 +239,21 @@ final class RecordFiles implements AutoCloseable {
         // The log's own comments identify groups and the blocks of a stream.
         log.flatMap(JobLogFiles::checksums)
                 .filter(_ -> hasLinePerJob() || block.filter(TakenBlock::isPart).isPresent())
-                .ifPresent(file -> file.append(job.number(), JobLog.startTime(result), checksums(job, block)));
-        results.ifPresent(directory -> directory.record(job.number(), JobLog.startTime(result), checksums(job, block)));
+                .ifPresent(file -> file.append(job.number(), JobLog.startTime(result),
+                        block.map(TakenBlock::checksums).orElseGet(() -> new long[] {InputChecksum.of(job.arguments())})));
+        results.ifPresent(directory -> directory.record(
+                job.number(), JobLog.startTime(result), block.map(TakenBlock::checksums).orElseGet(() -> resultChecksums(job))));
         log.ifPresent(files -> files.append(result, block.map(TakenBlock::note)));
         unlogged.decrementAndGet();
     }
 
-    /** Returns a checksum for each input of a job, because {@code -X} may group the same inputs differently in the next run. */
-    private static long[] checksums(Job job, Optional<TakenBlock> block) {
-        if (block.isPresent()) {
-            return block.get().checksum().stream().toArray();
-        }
-        return job.batch().isPresent()
-                ? job.batch().get().inputs().stream().mapToLong(input -> InputChecksum.of(List.of(input))).toArray()
-                : new long[] {InputChecksum.of(job.arguments())};
+    /** With {@code -X}, each input has its own checksum, because the next run may group the same inputs differently. */
+    private long[] resultChecksums(Job job) {
+        Stream<List<Bytes>> inputs = options.sources().grouping().size() == Grouping.AS_MANY_AS_FIT
+                ? job.batch().orElseThrow().inputs().stream().map(List::of)
+                : Stream.of(job.arguments());
+        long names = InputChecksum.of(job.columnNames());
+        return inputs.mapToLong(values -> 31 * names + InputChecksum.of(values)).toArray();
     }
 
     /**

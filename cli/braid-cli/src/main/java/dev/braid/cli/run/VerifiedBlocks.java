@@ -36,12 +36,12 @@ final class VerifiedBlocks extends DerivedSource {
             return part.isPresent();
         }
 
-        /** Returns empty if the file can no longer be read. */
-        OptionalLong checksum() {
+        /** Returns the block's checksum, or none if the file can no longer be read. */
+        long[] checksums() {
             try {
-                return OptionalLong.of(part.isPresent() ? part.get().checksum() : note.fingerprint());
+                return new long[] {part.isPresent() ? part.get().checksum() : note.fingerprint()};
             } catch (IOException e) {
-                return OptionalLong.empty();
+                return new long[0];
             }
         }
     }

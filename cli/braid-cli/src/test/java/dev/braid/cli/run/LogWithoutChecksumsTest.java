@@ -27,6 +27,9 @@ class LogWithoutChecksumsTest {
             echo ::: a ::: 12           | echo ::: a ::: 13                 | 1
             echo {2} {1} ::: a ::: b    | echo {2} {1} ::: b ::: a          | 1
             echo {} {//} ::: d/a d/b    | echo -e out/{}.txt x ::: d/a d/c  | 2
+            echo {} ::: a.txt           | echo -n {} ::: a                  | 1
+            ::: "echo rm x -n"          | ::: "echo rm x"                   | 1
+            echo {} {}.bak ::: a        | echo {} {}.bak ::: a.bak          | 1
             echo id={} ::: 11 12        | echo -e id:{} ::: 1 12            | 1
             """)
     void the_run_stops_at_a_changed_line(String before, String now, int line) throws Exception {
@@ -43,7 +46,8 @@ class LogWithoutChecksumsTest {
     @CsvSource(delimiter = '|', textBlock = """
             echo out/{}.txt {%}         | echo out/{}.txt {%}
             echo {%}                    | echo {%}
-            echo https://old/{}?v=1     | echo https://new/{}
+            echo https://old/{}?v=1     | echo https://new/{}?v=1
+            echo {} x/{}                | echo {} x/{//}
             echo                        | echo {//}
             echo {#}                    | echo job {#}
             -N0 echo some constant      | echo
@@ -75,6 +79,13 @@ class LogWithoutChecksumsTest {
         Files.writeString(directory.resolve("log"), "1" + columns + "echo \"'a b'\"\n2" + columns + "echo 'c\0d'\n");
 
         assertThat(resume("'echo \"{}\"' ::: 'a b' 'c\nd' e")).isEqualTo(new Result(0, "e\n", ""));
+    }
+
+    @Test
+    void a_quoted_CRLF_that_was_logged_as_LF_is_not_taken_for_a_change() throws Exception {
+        start("echo ::: 1 ::: 'c\nd'");
+
+        assertThat(resume("--csv echo ::: '1,\"c\r\nd\"'")).isEqualTo(new Result(0, "", ""));
     }
 
     @Test

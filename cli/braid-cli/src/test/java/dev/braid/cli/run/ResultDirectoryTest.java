@@ -9,6 +9,7 @@ import dev.braid.cli.run.Command.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,49 @@ class ResultDirectoryTest {
 
         assertThat(outputs("out")).isEqualTo("new a\n");
         assertThat(outputs("out.1")).isEqualTo("old a\nold b\nold c\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -N2 echo ::: 1 2                | -N2 echo ::: 2 1
+            --header : echo ::: rate 1 2    | --header : echo ::: seed 1 2
+            """)
+    void the_same_values_in_other_roles_are_other_inputs(String before, String now) throws Exception {
+        String printed = run(before).out();
+
+        run(now);
+
+        assertThat(outputs("out.1")).isEqualTo(printed);
+    }
+
+    @Test
+    void output_that_another_program_has_replaced_is_kept() throws Exception {
+        run("echo ::: a");
+        Path replaced = Files.writeString(directory.resolve("out/1/stdout"), "other\n");
+        Files.setLastModifiedTime(replaced, FileTime.from(Files.getLastModifiedTime(replaced).toInstant().plusSeconds(10)));
+
+        run("echo ::: a");
+
+        assertThat(outputs("out.1")).isEqualTo("other\n");
+    }
+
+    @Test
+    void repeating_a_run_that_cancels_a_job_leaves_no_extra_directory() throws Exception {
+        String slow = "echo started; sleep 1000";
+        String fast = "until [ -s " + directory.resolve("out/1/stdout") + " ]; do sleep 0.01; done";
+        for (int i = 0; i < 2; i++) {
+            assertThat(run("-j2 --halt now,success=1 ::: '" + slow + "' '" + fast + "'").status()).isZero();
+        }
+
+        assertThat(directory.toFile().list()).containsExactly("out");
+    }
+
+    @Test
+    void the_checksums_are_as_accessible_as_the_output_so_that_a_group_can_share_the_directory() throws Exception {
+        run("echo ::: a");
+
+        assertThat(Files.getPosixFilePermissions(directory.resolve("out/.braid-sums")))
+                .isEqualTo(Files.getPosixFilePermissions(directory.resolve("out/1/stdout")));
     }
 
     @Test

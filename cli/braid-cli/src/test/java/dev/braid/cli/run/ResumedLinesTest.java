@@ -143,8 +143,9 @@ class ResumedLinesTest {
     @Test
     void a_table_may_be_saved_with_other_quotes_and_line_endings() throws Exception {
         Command.reading("id,name\n1,Ann\n").runLine("--joblog " + log() + " --csv --header : true");
+        String saved = "id,name\r\n2,\"Bob\"\r\n1,\"Ann\"\r\n";
 
-        assertThat(Command.reading("id,name\r\n2,\"Bob\"\r\n1,\"Ann\"\r\n").runLine("--joblog " + log() + " --resume --csv --header : echo"))
+        assertThat(Command.reading(saved).runLine("--joblog " + log() + " --resume --csv --header : echo"))
                 .isEqualTo(new Result(0, "2 Bob\n", ""));
     }
 

@@ -58,9 +58,9 @@ class StoredSamplesTest {
         assertThat(resume("checked-parts.log", options, 1000)).isEqualTo(new Result(0, numbers(516, 1000), ""));
 
         Path changed = Files.writeString(directory.resolve("changed"), numbers(1, 1000).replace("\n7\n", "\n0\n"));
+        String command = "--resume --joblog " + copy("checked-parts.log") + " -a " + changed + " " + options + " cat";
 
-        assertThatThrownBy(() -> new Command().runLine("--resume --joblog " + copy("checked-parts.log") + " -a " + changed + " " + options + " cat"))
-                .hasMessageContaining("cannot resume: block 1");
+        assertThatThrownBy(() -> new Command().runLine(command)).hasMessageContaining("cannot resume: block 1");
     }
 
     @Test
