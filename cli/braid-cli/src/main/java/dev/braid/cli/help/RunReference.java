@@ -79,9 +79,9 @@ final class RunReference {
             new Heading("Columns"),
             new Paragraph("""
                     A row fails without running if it has a nonempty value beyond the header, or lacks a column that the command, --wd
-                    or --tagstring uses. If other values follow it in a job, it must have all the header's columns. Without --csv, it
-                    also fails if a used column is part of a quoted value that contains the separator, or is counted across one,
-                    unless you pass -q or the pattern contains a quote."""),
+                    or --tagstring uses. If other values follow it in a job, it must have as many columns as the header or the first
+                    row. Without --csv, it also fails if a used column is part of a quoted value that contains the separator, or is
+                    counted across one, unless you pass -q or the pattern contains a quote."""),
             new Paragraph("""
                     With --csv, and in a text file with --header, a row fails if a used value is not valid UTF-8. A quoting error in
                     CSV stops the run, even with --keep-going."""),

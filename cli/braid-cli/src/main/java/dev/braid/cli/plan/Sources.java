@@ -7,6 +7,7 @@ import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.HeaderSource;
 import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.LinkedSource;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The input sources of a run.
@@ -129,9 +132,10 @@ public record Sources(
     /**
      * Opens all parts as one source and starts reading.
      *
+     * @param leadingRows creates a check for the rows of each part that is followed by another
      * @throws InputException if a file cannot be read
      */
-    public JobSource open(Console console, PipeGuard pipes, Consumer<String> warn) {
+    public JobSource open(Console console, PipeGuard pipes, Supplier<UnaryOperator<Job>> leadingRows, Consumer<String> warn) {
         if (hasStandardInput() && console.terminals().in()) {
             console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }
@@ -149,8 +153,8 @@ public record Sources(
                 lines = new MappedSource(lines, row -> row.number() == 1 && keepsFirstRow ? row : columns.markIfEmpty(row));
             }
             JobSource source = header.isPresent() ? new HeaderSource(lines) : lines;
-            if (header.isPresent() && i < parts.size() - 1) {
-                source = new MappedSource(source, HeaderSource::aligned);
+            if (hasColumns() && i < parts.size() - 1) {
+                source = new MappedSource(source, leadingRows.get());
             }
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source) : source);
         }

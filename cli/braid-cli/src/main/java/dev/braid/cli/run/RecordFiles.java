@@ -11,7 +11,6 @@ import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.BlockLayout;
 import dev.braid.cli.plan.LogTarget;
 import dev.braid.cli.plan.RunOptions;
-import dev.braid.cli.plan.RunOptions.Records;
 import dev.braid.cli.report.ChecksumFile;
 import dev.braid.cli.report.EarlierRun;
 import dev.braid.cli.report.JobLog;

@@ -3,7 +3,6 @@ package dev.braid.cli.run;
 import dev.braid.cli.input.Batch;
 import dev.braid.cli.input.CutValue;
 import dev.braid.cli.input.Grouping;
-import dev.braid.cli.input.HeaderSource;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.plan.RunOptions;
@@ -14,6 +13,7 @@ import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Gives a job a {@linkplain Job#problem problem} if a column that its command uses is missing, cut inside quotes, or not UTF-8. */
@@ -29,9 +29,15 @@ final class RowCheck {
     /** Present if the rows are split regardless of quotes, and the user has not confirmed that. */
     private final Optional<LineFormat.Columns> cuttingFormat;
 
+    private final WidthCheck groupWidths;
+
+    /** The number of rows that have been checked for a group. */
+    private long groupedRows;
+
     RowCheck(RunOptions options) {
         Sources sources = options.sources();
         this.usedColumns = UsedColumns.finder(options.command(), options.output().tagString());
+        this.groupWidths = new WidthCheck(usedColumns);
         this.grouping = sources.grouping();
         this.requiresUtf8 = sources.isTextTable();
         this.cuttingFormat = sources.format() instanceof LineFormat.Columns columns
@@ -44,7 +50,13 @@ final class RowCheck {
         if (!grouping.formsBatches() || used.single().isEmpty()) {
             return check(row, used);
         }
-        return grouping.size() > 1 ? HeaderSource.aligned(row) : row;
+        boolean isLastOfGroup = ++groupedRows % grouping.size() == 0;
+        return isLastOfGroup || grouping.size() == Grouping.AS_MANY_AS_FIT ? row : groupWidths.check(row);
+    }
+
+    /** Returns a check for the rows of a list that is combined with a later list. */
+    UnaryOperator<Job> forLeadingList() {
+        return new WidthCheck(usedColumns)::check;
     }
 
     /** Checks the positions of a group. */
@@ -78,7 +90,8 @@ final class RowCheck {
             return "";
         }
         return "a quoted " + (isCut(job.arguments(), job, used) ? "value" : "column name") + " contains the column separator; use "
-                + cuttingFormat.get().quotingOptions(job) + ", or add -q if quotes are ordinary text";
+                + cuttingFormat.get().quotingOptions(job) + ", or add -q if quotes are ordinary text, "
+                + "and then run any script with sh -c";
     }
 
     private static boolean isCut(List<Bytes> columns, Job job, UsedColumns used) {

@@ -97,6 +97,7 @@ final class Correction {
     private boolean isOperator(ProgramCall call, int at) {
         return ShellOperators.isOperatorAsFile(call, at)
                 || ShellOperators.isMeantForShell(call, at, isCommand)
+                || ShellOperators.followsLastSet(call, at)
                 || (ShellOperators.isOperator(call, at) && !ShellOperators.mayBeOptionValue(call, at)
                         && !ShellOperators.mayForwardOperator(call, at));
     }
@@ -148,7 +149,7 @@ final class Correction {
         }
         return word.matches("(?s).*[$`].*")
                 ? word.replaceFirst("(?s)(~/)?(.*)", "$1\"$2\"")
-                : word.replaceAll("[\\s;&|<>(){}'\"\\\\#]", "\\\\$0");
+                : word.replaceAll("[\\s;&|<>()'\"\\\\#" + (word.matches("(?s).*\\{.*,.*}.*") ? "]" : "{}]"), "\\\\$0");
     }
 
     private static String quote(Bytes word) {

@@ -96,6 +96,6 @@ final class GlobCheck {
     }
 
     private static String escape(String text) {
-        return text.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?").replace("[", "\\[");
+        return text.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?").replace("[", "\\[").replace("{", "\\{");
     }
 }

@@ -30,6 +30,8 @@ final class LiteralCheck {
     /** Matches a word with no other blanks than those in arithmetic, or in the substitution of the command in group 1. */
     private static final Pattern SUBSTITUTION = Pattern.compile("\\S*(?:\\$\\(\\(.*\\)\\)|(?:\\$\\(|`)([\\w./-]+) .*[)`])\\S*");
 
+    private static final Pattern GIT = Pattern.compile("\\b(?:git|gitk|tig)\\s");
+
     private final MarkedCommand command;
     private final CommandSettings settings;
     private final Job job;
@@ -144,7 +146,8 @@ final class LiteralCheck {
         String symbol = command.symbol(index);
         String before = word.substring(0, word.indexOf(Markers.of(index)));
         if (settings.replaceText().isEmpty()) {
-            return before.endsWith("@") && !String.join(" ", command.words()).matches("(?s).*\\b(?:git|gitk|tig)\\b.*");
+            String line = String.join(" ", command.words());
+            return before.endsWith("@") && !GIT.matcher(line.substring(0, line.indexOf(Markers.of(index)))).find();
         }
         return symbol.matches("\\{-?\\d{1,9}}")
                 ? Math.abs(Integer.parseInt(symbol.replaceAll("[{}]", ""))) <= job.arguments().size()

@@ -1,6 +1,7 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Job;
+import dev.braid.cli.os.Environment;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
 import dev.braid.cli.program.Trait;
@@ -10,6 +11,7 @@ import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,9 +21,12 @@ final class SharedOutputCheck {
     /** In a job, these names refer to a pipe, even if Braid's own output is redirected to a file. */
     private static final Pattern STANDARD_STREAM = Pattern.compile("-|/dev/std(?:out|err)|/(?:dev|proc/self)/fd/[12]");
 
-    /** The commands that may accompany the writer in a script. Any other could save the file, or change the directory. */
+    /** The commands that may accompany the writer in a script. Any other could save the file. */
     private static final Set<String> BYSTANDERS =
             Set.of("bzip2", "cat", "echo", "find", "gzip", "ls", "mkdir", "pigz", "printf", "rm", "rmdir", "set", "true", "xz", "zstd");
+
+    /** Matches a variable, unless Braid gives it a new value for each job. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?+(?!BRAID_|PARALLEL_)(\\w+)}?");
 
     private SharedOutputCheck() {}
 
@@ -33,7 +38,7 @@ final class SharedOutputCheck {
 
     private static Optional<String> sharedFile(MarkedCommand command, Outline outline) {
         List<ProgramCall> writers = outline.calls().stream()
-                .filter(call -> outline.calls().size() == 1 || !BYSTANDERS.contains(call.program()))
+                .filter(call -> outline.calls().size() == 1 || !isBystander(call))
                 .toList();
         if (writers.size() != 1) {
             return Optional.empty();
@@ -47,7 +52,22 @@ final class SharedOutputCheck {
                 ? call.words(Role.CODE).stream().findFirst().flatMap(code -> sharedFile(command, Outline.ofScript(code)))
                 : call.replacedFile().filter(name -> !STANDARD_STREAM.matcher(name).matches()).or(() -> redirectedArchive(call, outline));
         return file.filter(name -> !STANDARD_STREAM.matcher(name).matches() && !varies(command, Stream.of(name)))
+                .map(name -> outline.script().isEmpty() ? name : expand(name, outline.script()))
                 .filter(name -> outline.script().isEmpty() || isOnlyWritten(name, outline.script()));
+    }
+
+    private static boolean isBystander(ProgramCall call) {
+        boolean changesToFixedDirectory = call.program().equals("cd") && call.words().stream().allMatch(word -> word.matches("[\\w ./~-]+"));
+        return changesToFixedDirectory || BYSTANDERS.contains(call.program());
+    }
+
+    /** Expands the environment variables that the script only reads. */
+    private static String expand(String file, String script) {
+        return VARIABLE.matcher(file).replaceAll(variable -> {
+            String value = Environment.get(variable.group(1)).latin1();
+            boolean isAssigned = Pattern.compile("(?<![\\w${])" + variable.group(1) + "\\b").matcher(script).find();
+            return Matcher.quoteReplacement(value.isEmpty() || isAssigned ? variable.group() : value);
+        });
     }
 
     /** Returns the file in <code>tar c {} | gzip > all.tgz</code>. */

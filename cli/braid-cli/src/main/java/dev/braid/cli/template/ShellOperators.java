@@ -107,6 +107,13 @@ public final class ShellOperators {
         return !word.startsWith("{}") && (looksLikeOperator(call.words(), at) || word.matches(">[\\w-]+|[\\w./-]+;"));
     }
 
+    /** Returns whether the word is an operator after the character sets of {@code tr}, which may look like operators themselves. */
+    static boolean followsLastSet(ProgramCall call, int at) {
+        List<String> before = call.words().subList(1, at);
+        return call.program().equals("tr") && OPERATORS.contains(call.words().get(at))
+                && before.stream().filter(word -> !word.matches("-[a-zA-Z]+")).count() >= (before.contains("-d") ? 1 : 2);
+    }
+
     /** Finds a grep pattern, such as FASTA's {@code >}, that a shell would parse as a redirection and so overwrite the searched file. */
     public static Optional<Bytes> destructivePattern(List<Bytes> command) {
         List<String> words = command.stream().map(Bytes::latin1).toList();

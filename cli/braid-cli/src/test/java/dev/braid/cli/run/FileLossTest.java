@@ -57,6 +57,9 @@ class FileLossTest {
             echo x '>'                                          → a.txt,b.txt
             od {} -c '>' {.}.out                                → a.out,a.txt,b.out,b.txt
             echo {} '|' tee {.}.out                             → a.out,a.txt,b.out,b.txt
+            cat {} '|' tr a '>' '|' tr -d b '>' {.}.up          → a.txt,a.up,b.txt,b.up
+            touch git@{1}                                       → a.txt,b.txt,git@a.txt,git@b.txt
+            echo git@{1} git status                             → a.txt,b.txt
             od -N 1 {} '2>&1' '&& rm {}'                        → ´´
             true '{};' rm {}                                    → ´´
             touch '$(basename {} .txt).md'                      → a.md,a.txt,b.md,b.txt
@@ -83,7 +86,8 @@ class FileLossTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rm -f '{.}*t'", "-k rm -f '{.}.tx?'", "-X -j1 rm -f '{.}.[a-z]xt'", "-n0 rm -f '*.txt'"})
+    @ValueSource(strings = {"rm -f '{.}*t'", "-k rm -f '{.}.tx?'", "-X -j1 rm -f '{.}.[a-z]xt'", "-n0 rm -f '*.txt'",
+        "rm -f '{.}*.{txt,c}'"})
     void a_glob_that_would_match_fails_its_job_and_the_suggested_command_works(String command) throws Exception {
         Result result = run(command);
         assertThat(result.status()).isOne();

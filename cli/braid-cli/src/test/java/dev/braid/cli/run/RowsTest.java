@@ -47,7 +47,21 @@ class RowsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            --csv echo {1} {2} :::: - ::: x     → a,1¶b¶c,3¶           → a 1¶c 3
+            -C , echo {3} :::: - :::+ x y z     → a,1¶b,2,2¶c,3¶       → x¶z
+            -N2 -C , echo {2}                   → a,1¶b,2¶c¶d,4¶e,5¶f¶ → 1¶5
+            """)
+    void without_a_header_a_row_fails_if_it_would_shift_the_values_after_it(String args, String input, String out) throws UsageException {
+        Result result = run("-k " + args, input);
+
+        assertThat(result.out()).isEqualTo(text(out) + "\n");
+        assertThat(result.err()).contains("but the first row has 2");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '→', quoteCharacter = '~', textBlock = """
+            -C , echo {1} {-1} :::: - ::: z         → x,1¶y¶                  → x z¶y z
             --csv --header : echo {a}/{b}           → a,b¶x,¶                 → x/
             --csv --header : echo {a}               → a,b¶x¶                  → x
             --csv --header : echo {b}               → a,b¶x,1,, ¶             → 1

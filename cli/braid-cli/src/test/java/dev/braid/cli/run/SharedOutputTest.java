@@ -46,13 +46,20 @@ class SharedOutputTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "'tar cf out {}'", "'tar cf out'", "LC_ALL=C sort -o out", "'set -e; tar czf \"out\" {} && rm {}'", "'cat {} | sort -o out'",
-        "'tar cf - {} | gzip > out'", "'find {} | tar cf out -T - 2> /dev/null'", "sh -c 'tar cf out \"$@\"' _"
+        "'tar cf - {} | gzip > out'", "'find {} | tar cf out -T - 2> /dev/null'", "sh -c 'tar cf out \"$@\"' _",
+        "'cd . && tar cf out {}'"
     })
     void a_simple_script_is_stopped_too_and_the_suggested_options_work(String command) throws Exception {
         assertThat(run("a\nb\n", command).err()).contains("every job would overwrite out;", "-X -j 1");
         assertThat(directory.resolve("out")).hasContent("earlier\n");
 
         assertThat(run("a\nb\n", "-X -j 1 " + command)).isEqualTo(new Result(0, "", ""));
+    }
+
+    @Test
+    void an_environment_variable_names_the_same_file_in_every_job() throws Exception {
+        assertThat(run("a\nb\n", "--dry-run 'tar cf \"${PATH}/all.tar\" {}'").err()).contains("every job would overwrite /");
+        assertThat(run("a\nb\n", "--dry-run 'for PATH in {}; do tar cf \"$PATH/all.tar\" .; done'").err()).isEmpty();
     }
 
     @Test
