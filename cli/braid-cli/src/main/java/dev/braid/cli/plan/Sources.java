@@ -24,8 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input sources of a run.
@@ -135,7 +136,7 @@ public record Sources(
      * @param leadingRows creates a check for the rows of each part that is followed by another
      * @throws InputException if a file cannot be read
      */
-    public JobSource open(Console console, PipeGuard pipes, Supplier<UnaryOperator<Job>> leadingRows, Consumer<String> warn) {
+    public JobSource open(Console console, PipeGuard pipes, Supplier<Function<Job, @Nullable Job>> leadingRows, Consumer<String> warn) {
         if (hasStandardInput() && console.terminals().in()) {
             console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the input of a run into jobs: splits the lines, groups them, and checks that no input would be lost or misplaced. */
@@ -51,7 +50,7 @@ final class JobReader {
         this.command = command;
         this.files = files;
         this.rows = options.sources().hasColumns() ? new RowCheck(options) : null;
-        JobSource source = options.sources().open(console, pipes, rows == null ? UnaryOperator::identity : rows::forLeadingList, warn);
+        JobSource source = options.sources().open(console, pipes, rows == null ? () -> row -> row : rows::forLeadingList, warn);
         this.inputs = options.sources().blocks().isPresent() ? source : readInputs(source, warn);
     }
 

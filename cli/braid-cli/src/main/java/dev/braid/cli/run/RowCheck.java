@@ -13,8 +13,8 @@ import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Gives a job a {@linkplain Job#problem problem} if a column that its command uses is missing, cut inside quotes, or not UTF-8. */
 final class RowCheck {
@@ -55,7 +55,7 @@ final class RowCheck {
     }
 
     /** Returns a check for the rows of a list that is combined with a later list. */
-    UnaryOperator<Job> forLeadingList() {
+    Function<Job, @Nullable Job> forLeadingList() {
         return new WidthCheck(usedColumns)::check;
     }
 

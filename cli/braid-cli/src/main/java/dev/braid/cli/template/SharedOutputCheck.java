@@ -57,8 +57,8 @@ final class SharedOutputCheck {
     }
 
     private static boolean isBystander(ProgramCall call) {
-        boolean changesToFixedDirectory = call.program().equals("cd") && call.words().stream().allMatch(word -> word.matches("[\\w ./~-]+"));
-        return changesToFixedDirectory || BYSTANDERS.contains(call.program());
+        boolean isFixedCd = call.program().equals("cd") && call.words().stream().allMatch(word -> word.matches("[\\w ./~-]+"));
+        return isFixedCd || BYSTANDERS.contains(call.program());
     }
 
     /** Expands the environment variables that the script only reads. */

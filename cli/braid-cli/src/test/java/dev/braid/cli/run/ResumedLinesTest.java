@@ -1,6 +1,5 @@
 package dev.braid.cli.run;
 
-import static dev.braid.cli.run.Numbers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
