@@ -231,11 +231,15 @@ class CompatibilityIT {
         return isOrdered ? result.out() : result.out().lines().sorted().collect(Collectors.joining("\n"));
     }
 
-    /** Maps each file's relative path to its Latin-1 content. Omits the {@code seq} file that GNU parallel adds to each result. */
+    /**
+     * Maps each file's relative path to its Latin-1 content. Omits the {@code seq} file that GNU parallel adds to each result, Braid's
+     * checksums, and its copy of the replaced job log.
+     */
     private static Map<String, String> files(Path directory) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(directory)) {
-            for (Path path : paths.filter(Files::isRegularFile).filter(path -> !path.endsWith("seq")).toList()) {
+            String omitted = ".*(/seq|\\.braid-sums|/jobs\\.txt\\.1)";
+            for (Path path : paths.filter(Files::isRegularFile).filter(path -> !path.toString().matches(omitted)).toList()) {
                 String content = new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
                 files.put(directory.relativize(path).toString(), path.endsWith("jobs.txt") ? withoutTimes(content) : content);
             }
