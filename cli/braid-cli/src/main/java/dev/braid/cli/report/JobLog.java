@@ -9,7 +9,6 @@ import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -125,7 +124,7 @@ public final class JobLog implements AutoCloseable {
 
     /** Returns the text of an entry's Starttime column. */
     public static String startTime(JobResult result) {
-        return BigDecimal.valueOf(result.start().toEpochMilli(), 3).toPlainString();
+        return String.format(Locale.ROOT, "%.3f", result.start().toEpochMilli() / 1000.0);
     }
 
     @Override
