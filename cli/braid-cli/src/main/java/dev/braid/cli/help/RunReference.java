@@ -133,7 +133,7 @@ final class RunReference {
             new Heading("JSON Lines"),
             new Paragraph("""
                     --jsonl prints an object for each job whose input was read. A stopped run lists only about 10,000 skipped jobs if
-                    it combines several inputs or has not read all its input. These fields are null if they have no value:"""),
+                    it combines several inputs. These fields are null if they have no value:"""),
             Definitions.of(
                     new Definition("seq, input", "the job number and the input line"),
                     new Definition("queued", "when the line was read, in UTC, such as 2026-12-22T01:22:28.407087114Z"),

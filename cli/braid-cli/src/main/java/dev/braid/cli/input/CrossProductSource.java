@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CrossProductSource extends DerivedSource {
 
+    /** The number of combinations that a stopped run reports as skipped. Generating all of them could take hours. */
+    private static final int MAX_JOBS_AFTER_CLOSE = 10_000;
+
     private final JobSource inner;
 
     /** Set by the thread that closes the input. The combinations are then only reported as skipped, and there may be billions. */

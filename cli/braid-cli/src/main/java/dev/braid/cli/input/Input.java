@@ -85,8 +85,7 @@ public final class Input implements Iterator<Job>, AutoCloseable {
 
     /** Passes each job that has been read but not taken to {@code action}. Must be called after {@link #close}. */
     public void drain(Consumer<? super Job> action) {
-        long left = isCountFinal() ? Long.MAX_VALUE : JobSource.MAX_JOBS_AFTER_CLOSE; // the rest is unknown, and may be endless
-        for (Job job = next == null ? nextFromSource() : next; job != null && left-- > 0; job = nextFromSource()) {
+        for (Job job = next == null ? nextFromSource() : next; job != null; job = nextFromSource()) {
             action.accept(job);
         }
         next = null;

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface JobSource {
 
-    /** The number of jobs that a stopped run reports as skipped, if reporting all of them is impossible or could take hours. */
-    int MAX_JOBS_AFTER_CLOSE = 10_000;
-
     /**
      * Blocks until the next job is available and returns it, or returns null at the end of the input. After {@link #close}, this method no
      * longer blocks, and returns only jobs that have already been read.

@@ -2,7 +2,6 @@ package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.cli.input.JobSource;
 import dev.braid.cli.run.Command.Result;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +27,9 @@ class StoppedRunTest {
     }
 
     @Test
-    void only_the_start_of_an_input_that_is_too_long_to_read_ahead_is_reported() throws Exception {
-        Result result = Command.reading("y\n".repeat(10_000_000)).runLine("-j1 --jsonl false");
+    void every_input_that_has_been_read_is_reported() throws Exception {
+        Result result = Command.reading("y ".repeat(20_000) + "\n").runLine("-j1 --split-words -n1 --jsonl false");
 
-        assertThat(result.out().lines().count()).isLessThan(2L * JobSource.MAX_JOBS_AFTER_CLOSE);
+        assertThat(result.out()).hasLineCount(20_000);
     }
 }
