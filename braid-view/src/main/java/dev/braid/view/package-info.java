@@ -49,6 +49,8 @@
  *     {@code limit}, {@code tasks}, {@code in} (enclosing run and task)</td></tr>
  * <tr><td>{@code braid run} command line</td><td>{@code run}, and either {@code command} or, if that is unknown,
  *     {@code firstJob}</td></tr>
+ * <tr><td>Resumed {@code braid run}</td><td>{@code run}, {@code succeededEarlier} (the number of jobs that are not listed because they
+ *     succeeded in an earlier run)</td></tr>
  * <tr><td>Failure cause</td><td>{@code run}, {@code cause} (ID), {@code kind}, {@code text} (optionally followed by {@code \nCaused by: }
  *     and the root cause), {@code detail}, {@code pattern} (the text with {@code …} replacing variable parts)</td></tr>
  * <tr><td>Sample of a failed element</td><td>{@code run}, {@code failedIn} (stage), {@code kind}, {@code text}, {@code note} (identifies
@@ -59,7 +61,8 @@
  *     {@code dropped} (the number of tasks dropped so far, which are also in {@code blocks}), {@code summary} (dashboard only; replaces the
  *     run's earlier task updates)</td></tr>
  * <tr><td>Run finished</td><td>{@code run}, {@code end}, {@code stage}, {@code elements}, {@code failedElements}, {@code exhausted},
- *     {@code outcome}, {@code cause}, {@code succeeded}, {@code failed}, {@code cancelled}, {@code notStarted}</td></tr>
+ *     {@code outcome} ({@code stopped} or {@code unknown} if a report's source says no more), {@code cause}, {@code succeeded},
+ *     {@code failed}, {@code cancelled}, {@code notStarted}</td></tr>
  * </table>
  *
  * <p>These values are positional arrays:

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -199,7 +198,7 @@ final class RunLines {
 
     private void writeProgress(JsonGenerator json, long now) throws IOException {
         json.writeNumberField("now", micros.applyAsLong(now));
-        if (run.total().count() > total) {
+        if (run.total().count() != total) { // it shrinks when a resumed run skips jobs
             total = run.total().count();
             json.writeNumberField("total", total);
         }
@@ -299,7 +298,7 @@ final class RunLines {
     private void writeSummary(JsonGenerator json, Summary summary) throws IOException {
         json.writeNumberField("end", micros.applyAsLong(run.start() + summary.elapsed().toNanos()));
         writeTotals(json);
-        json.writeStringField("outcome", outcome(summary.end()));
+        json.writeStringField("outcome", run.outcome());
         if (run.cause().isPresent()) {
             json.writeStringField("cause", run.cause().get());
         }
@@ -309,9 +308,5 @@ final class RunLines {
         if (summary.notStarted().isPresent()) {
             json.writeNumberField("notStarted", summary.notStarted().getAsLong());
         }
-    }
-
-    private static String outcome(End end) {
-        return end == End.DEADLINE_EXCEEDED ? "deadline" : end.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -56,6 +56,18 @@ public final class RunLog implements RunView {
         }));
     }
 
+    private RunLog(RunLog other, LongSupplier clock) {
+        this.lines = other.lines;
+        this.interval = other.interval;
+        this.clock = clock;
+        this.epoch = other.epoch;
+    }
+
+    /** Returns a view that adds runs to this log, but reads another clock. Each replayed run has a clock of its own. */
+    public RunLog withClock(LongSupplier other) {
+        return new RunLog(this, other);
+    }
+
     /** Creates a log that starts now and uses the system clock. */
     public static RunLog begin(LineSink lines, Duration interval) {
         return new RunLog(lines, interval, System.currentTimeMillis(), System::nanoTime);
@@ -81,11 +93,6 @@ public final class RunLog implements RunView {
         long now = clock.getAsLong();
         runs.values().forEach(run -> run.writeIfDue(now, interval.toNanos(), SILENCE.toNanos()));
         lines.flush();
-    }
-
-    @Override
-    public void breakOff(RecordedRun run) {
-        end(run);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.braid.view.internal.model;
 
+import dev.braid.Observer.End;
 import dev.braid.Observer.OfRun;
 import dev.braid.Observer.PipelineProgress;
 import dev.braid.Observer.Run;
@@ -10,6 +11,7 @@ import dev.braid.RetriesExhaustedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,6 +59,9 @@ public final class RecordedRun implements OfRun {
 
     /** Published by the subsequent volatile write to {@link #summary}. */
     private @Nullable String cause;
+
+    /** Published like {@link #cause}. */
+    private String outcome = "";
 
     RecordedRun(Recorder recorder, Run run, @Nullable RecordedTask around, long called, long start) {
         this.recorder = recorder;
@@ -127,9 +132,19 @@ public final class RecordedRun implements OfRun {
 
     @Override
     public void ended(Summary numbers) {
+        end(numbers, outcomeOf(numbers.end()), numbers.cause().map(ExceptionSnapshot::of).map(FailureText::describe).orElse(null));
+    }
+
+    /** Returns the name of an outcome in a report's data. */
+    public static String outcomeOf(End end) {
+        return end == End.DEADLINE_EXCEEDED ? "deadline" : end.name().toLowerCase(Locale.ROOT);
+    }
+
+    void end(Summary numbers, String outcomeName, @Nullable String causeText) {
         stageWaits = stageWaits().map(StageTimes::of).orElse(null);
         pipeline = pipeline().map(PipelineCounts::of).orElse(null);
-        cause = numbers.cause().map(ExceptionSnapshot::of).map(FailureText::describe).orElse(null);
+        outcome = outcomeName;
+        cause = causeText;
         summary = numbers;
         recorder.end(this);
     }
@@ -273,6 +288,11 @@ public final class RecordedRun implements OfRun {
     /** Returns the run's summary, or empty if the run is still active. */
     public Optional<Summary> summary() {
         return Optional.ofNullable(summary);
+    }
+
+    /** Returns the outcome of a finished run, as it is named in a report's data. A {@link Replay} has outcomes that its summary lacks. */
+    public String outcome() {
+        return outcome;
     }
 
     /**

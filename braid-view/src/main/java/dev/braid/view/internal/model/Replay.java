@@ -1,11 +1,14 @@
 package dev.braid.view.internal.model;
 
+import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Replays a past run to a view, one task at a time, without retaining the tasks. Unlike a {@link Recorder}, it accepts tasks in any order,
@@ -33,28 +36,24 @@ public final class Replay {
         var task = new RecordedTask(run, new Task(run.run(), index), name, lane, start, outcome, elapsed);
         task.ranAt(member);
         view.update(run, List.of(), List.of(task));
-        count();
-    }
-
-    /** Counts a task that never started. */
-    public void addNotStarted() {
-        count();
-    }
-
-    private void count() {
-        tasks++;
-        if (tasks % TASKS_AT_A_TIME == 0) {
+        if (++tasks % TASKS_AT_A_TIME == 0) {
             view.flush();
         }
     }
 
-    /** Completes the replay of a run whose outcome is unknown, and flushes its remaining tasks. */
-    public void breakOff() {
-        view.breakOff(run);
+    /**
+     * Completes the replay.
+     *
+     * @param outcome the run's outcome, as it is named in a report's data
+     * @param reason the explanation of the outcome, or an empty string if there is none
+     */
+    public void end(String outcome, String reason, Counts counts, Duration elapsed) {
+        var summary = new Summary(
+                counts.succeeded(), counts.failed(), counts.cancelled(), OptionalLong.of(counts.notStarted()), elapsed, End.COMPLETED,
+                Optional.empty());
+        run.end(summary, outcome, reason.isEmpty() ? null : reason);
     }
 
-    /** Completes the replay and passes the run's summary to the view. */
-    public void end(Summary summary) {
-        run.ended(summary);
-    }
+    /** The numbers of tasks in each final state. */
+    public record Counts(long succeeded, long failed, long cancelled, long notStarted) {}
 }

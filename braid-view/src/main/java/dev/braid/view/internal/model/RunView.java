@@ -25,9 +25,6 @@ public interface RunView {
     /** Called when a run has finished, after its last {@link #update}. {@link RecordedRun#summary} is available by then. */
     void end(RecordedRun run);
 
-    /** Called instead of {@link #end} if the recording of a run stops before the run has finished. */
-    default void breakOff(RecordedRun run) {}
-
     /** Called periodically, after the pending events have been passed to this view, even if there were no new events. */
     default void flush() {}
 }

@@ -159,10 +159,14 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             sequences are stripped, and redrawn lines appear in their final state. A carriage return before a colon or
                             quote is shown as \\r, because it usually indicates CRLF input."""),
                     new Paragraph("""
-                            A JSON Lines file can be of any size, be truncated, or contain several consecutive runs. To read a pipe,
-                            pass /dev/stdin as FILE. The report shows only each job's last attempt, and its commands omit the --wd
-                            directory. If the first record has no run_command field, the report shows the first job's command in place
-                            of the run's. A job's output may be of any length, but a line with more than 32 MB of arrays is rejected."""),
+                            A JSON Lines file can be of any size, be truncated, or contain several runs. To read a pipe, pass /dev/stdin
+                            as FILE. The report shows only each job's last attempt, and its commands omit the --wd directory. If no
+                            record has a run_command, the report shows the first job's command in place of the run's. A job's output
+                            may be of any length, but a line with more than 32 MB of arrays is rejected."""),
+                    new Paragraph("""
+                            A run and the runs that resume its job log appear as one, with each job in its final state, unless 100
+                            other job logs come between them. Their failed jobs are buffered in TMPDIR. If the records do not prove
+                            that a run completed or was stopped, the report says that its end is unknown."""),
                     new Paragraph("braid run --report PAGE writes the report directly, with all attempts of retried jobs.")));
 
     private static final HelpPage SECRET = new HelpPage(

@@ -145,7 +145,14 @@ final class RunReference {
                             background processes"""),
                     new Definition("outcome", "ok, failed, timeout, cancelled (stopped with the run) or skipped (never started)"),
                     new Definition("stdout, stderr", "the job's output"),
-                    new Definition("run_command", "the braid run command line; null in all but one object, normally the first")),
+                    new Definition("run_command", "the braid run command line; null in all but one object, normally the first"),
+                    new Definition("run_start", "when the run started, which identifies it"),
+                    new Definition("run_jobs", """
+                            the run's number of jobs, in at most one object. The run has completed if it has that many objects and
+                            none is cancelled or skipped. It is missing if the input ends only after the last job"""),
+                    new Definition("run_outcome, run_stop_reason", """
+                            how and why the run was stopped, in the next object printed. The outcome is failed, satisfied (by --halt),
+                            deadline or cancelled""")),
             new Paragraph("""
                     These fields are added where they apply:"""),
             Definitions.of(
@@ -154,7 +161,11 @@ final class RunReference {
                             the inputs and their range of lines, if they were grouped or split; input joins them with spaces"""),
                     new Definition("member", "the address of the member that ran the last attempt"),
                     new Definition("attempts", "the number of attempts, if more than one"),
-                    new Definition("problem", "why running the command or storing its output failed")),
+                    new Definition("problem", "why running the command or storing its output failed"),
+                    new Definition("joblog, resumed", "the job log's absolute path, and whether the run continues an earlier one"),
+                    new Definition("earlier_ok, earlier_failed", """
+                            beside run_jobs, which excludes them: how many jobs succeeded in an earlier run, and the job numbers of
+                            those that failed and were not repeated""")),
             new Paragraph("""
                     Invalid UTF-8 is replaced with U+FFFD, and an extra field such as stdout_base64 holds the exact bytes."""));
 

@@ -43,6 +43,11 @@ public abstract class DerivedSource implements JobSource {
     }
 
     @Override
+    public boolean hasArrived() {
+        return sources.stream().allMatch(JobSource::hasArrived);
+    }
+
+    @Override
     public long emptyLineCount() {
         return sources.stream().mapToLong(JobSource::emptyLineCount).sum();
     }

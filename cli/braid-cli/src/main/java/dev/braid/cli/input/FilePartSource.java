@@ -88,13 +88,15 @@ public final class FilePartSource implements JobSource {
             return null;
         }
         long from = position;
+        long to;
         try {
-            position = boundaryAfter(from + partSize);
+            to = boundaryAfter(from + partSize);
         } catch (IOException e) {
             throw new InputException("the input could not be read after byte " + from + ": " + e.getMessage());
         }
         long number = count + 1;
         count = number;
+        position = to; // written last, because it may mark the count as final
         return BlockSource.job(number, from, position, new StandardInput(header, file, from, position));
     }
 
@@ -132,6 +134,11 @@ public final class FilePartSource implements JobSource {
     @Override
     public boolean isCountFinal() {
         return position >= fileSize;
+    }
+
+    @Override
+    public boolean hasArrived() {
+        return true;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.braid.cli.input;
 
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,17 @@ public final class Input implements Iterator<Job>, AutoCloseable {
     /** The number of jobs skipped because an earlier run completed them. Written by the consumer thread. */
     private volatile long doneJobCount;
 
+    /** The number of jobs that the source has returned and {@link #isDone} has tested. Written by the consumer thread. */
+    private volatile long testedJobCount;
+
     /** Set by the thread that closes the input; {@link #hasNext} is false after that. */
     private volatile boolean isClosed;
 
     /** The job that {@link #hasNext} has prefetched. Accessed only by the consumer thread. */
     private @Nullable Job next;
+
+    /** The failure that {@link #prefetch} has met. Accessed only by the consumer thread. */
+    private @Nullable InputException failure;
 
     public Input(JobSource source) {
         this(source, _ -> false);
@@ -49,6 +56,12 @@ public final class Input implements Iterator<Job>, AutoCloseable {
     /** Returns whether {@link #jobCount} covers the whole input. */
     public boolean isCountFinal() {
         return source.isCountFinal();
+    }
+
+    /** Returns the number of jobs, including skipped ones, once the last job has been fetched. Until then, any count is an estimate. */
+    public OptionalLong exactCount() {
+        long tested = testedJobCount;
+        return source.isCountFinal() && source.jobCount() == tested ? OptionalLong.of(tested) : OptionalLong.empty();
     }
 
     /** Returns how many empty lines were skipped so far. */
@@ -76,6 +89,20 @@ public final class Input implements Iterator<Job>, AutoCloseable {
         return job;
     }
 
+    /**
+     * Fetches the next job, unless that could mean waiting for input. If the job that was just taken is the last one to run, the
+     * {@link #exactCount} is then known before it finishes. A failure is left for {@link #hasNext} to throw.
+     */
+    public void prefetch() {
+        try {
+            if (source.hasArrived()) {
+                var _ = hasNext();
+            }
+        } catch (InputException e) {
+            failure = e;
+        }
+    }
+
     /** Closes the input, and wakes any thread that is waiting for a job. Does not wait for a read in progress. */
     @Override
     public void close() {
@@ -92,13 +119,22 @@ public final class Input implements Iterator<Job>, AutoCloseable {
     }
 
     private @Nullable Job nextFromSource() {
-        Job job = source.next();
-        while (job != null && isDone.test(job)) {
+        InputException met = failure;
+        if (met != null) {
+            failure = null;
+            throw met;
+        }
+        for (Job job; (job = source.next()) != null; ) {
+            boolean isSkipped = isDone.test(job);
+            long tested = testedJobCount;
+            testedJobCount = tested + 1;
+            if (!isSkipped) {
+                return job;
+            }
             job.standardInput().release();
             long count = doneJobCount;
             doneJobCount = count + 1;
-            job = source.next();
         }
-        return job;
+        return null;
     }
 }

@@ -46,6 +46,11 @@ public interface JobSource {
     /** Returns whether {@link #jobCount} covers the whole input. */
     boolean isCountFinal();
 
+    /** Returns true only if {@link #next} will never wait for more input. */
+    default boolean hasArrived() {
+        return isCountFinal();
+    }
+
     /** Returns how many empty lines were skipped so far. */
     default long emptyLineCount() {
         return 0;

@@ -5,6 +5,7 @@ import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.FileContent;
 import dev.braid.cli.input.TextStream;
 import dev.braid.cli.os.FdInput;
+import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.view.StoredRuns;
 import dev.braid.view.internal.file.ReportReader;
@@ -76,7 +77,13 @@ final class StoredFile implements AutoCloseable {
             throw new UsageException(name + ": contains no jobs; create it with braid run --jsonl … > " + name);
         }
         return (sink, console) -> {
-            runs.writeTo(sink);
+            try (var scratch = new ScratchSpace(console.temporaryFolder())) {
+                console.signals().onSignal(signal -> {
+                    scratch.close();
+                    console.signals().die(signal);
+                });
+                runs.writeTo(sink, scratch);
+            }
             reportLeftOut(runs, console);
         };
     }

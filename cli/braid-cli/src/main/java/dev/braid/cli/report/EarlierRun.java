@@ -1,9 +1,12 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.os.FdFile;
+import dev.braid.cli.os.FileStatus;
+import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,12 +21,17 @@ public final class EarlierRun {
                     + "\t(?<exit>-?\\d+)\t(?<signal>\\d+)\t(?<command>.*)",
             Pattern.DOTALL);
 
+    private static final Predicate<String> SMALL_NUMBER = Pattern.compile("\\d{1,3}").asMatchPredicate();
+
     private static final long LOGGED = 1;
     private static final long FAILED = 2;
+    private static final int STATUS_SHIFT = 8;
+    private static final int SIGNAL_SHIFT = 16;
+    private static final int BYTE_MASK = 0xff;
 
     private final Failures failures;
 
-    /** The flags above, and in the upper half a hash of the entry's start time. */
+    /** The flags above, a byte each for the exit status and the signal, and in the upper half a hash of the entry's start time. */
     private final SparseArray entries = new SparseArray();
 
     private final LoggedBlocks blocks = new LoggedBlocks();
@@ -31,6 +39,7 @@ public final class EarlierRun {
     private final LoggedCommands commands;
     private SparseArray checksums = new SparseArray();
     private boolean hasChecksums;
+    private boolean exists;
 
     /** Determines whether a resumed run skips or repeats the jobs that failed. */
     public enum Failures {
@@ -56,6 +65,7 @@ public final class EarlierRun {
     public static EarlierRun read(Bytes log, Failures failures) throws IOException {
         var run = new EarlierRun(log, failures);
         if (FdFile.exists(log)) {
+            run.exists = FileStatus.hasContent(log);
             run.readEntries(log);
             run.readChecksums(ChecksumFile.nameFor(log));
         }
@@ -80,7 +90,8 @@ public final class EarlierRun {
         long size = fields.group("size") == null ? 0 : Long.parseLong(fields.group("size"));
         Bytes command = new Bytes(fields.group("command"));
         boolean isSuccess = fields.group("exit").equals("0") && fields.group("signal").equals("0");
-        entries.set(number, ((long) fields.group("start").hashCode() << Integer.SIZE) | LOGGED | (isSuccess ? 0 : FAILED));
+        long failure = isSuccess ? 0 : FAILED | termination(fields.group("exit"), fields.group("signal"));
+        entries.set(number, ((long) fields.group("start").hashCode() << Integer.SIZE) | LOGGED | failure);
         if (isDone(number)) {
             blocks.addDone(number, size, command);
         } else {
@@ -89,6 +100,14 @@ public final class EarlierRun {
         if (!batches.add(number, command, this::isDone)) {
             commands.add(number, offset + fields.start("command"), command);
         }
+    }
+
+    /** Returns the bits for an exit status and a signal, or 0 if the job had no status of its own, as after a timeout. */
+    private static long termination(String status, String signal) {
+        if (!SMALL_NUMBER.test(status) || !SMALL_NUMBER.test(signal)) {
+            return 0;
+        }
+        return ((Long.parseLong(status) & BYTE_MASK) << STATUS_SHIFT) | ((Long.parseLong(signal) & BYTE_MASK) << SIGNAL_SHIFT);
     }
 
     /** Also keeps the checksums of unfinished jobs, to reserve their numbers, unless the whole file belongs to another log. */
@@ -127,6 +146,11 @@ public final class EarlierRun {
         return checksums;
     }
 
+    /** Returns whether there was an earlier run, even if it finished no job. */
+    public boolean exists() {
+        return exists;
+    }
+
     public boolean hasEntries() {
         return !entries.isEmpty();
     }
@@ -163,5 +187,12 @@ public final class EarlierRun {
     /** Returns whether the job's last log entry records a failure. */
     public boolean hasFailed(long number) {
         return (entries.get(number) & FAILED) != 0;
+    }
+
+    /** Describes how a job failed, as in {@code exit status 3}. */
+    public String describeFailure(long number) {
+        long entry = entries.get(number);
+        var ending = new TerminationStatus((int) (entry >> STATUS_SHIFT) & BYTE_MASK, (int) (entry >> SIGNAL_SHIFT) & BYTE_MASK);
+        return ending.isSuccess() ? "failure" : ending.describe();
     }
 }

@@ -16,7 +16,6 @@ import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.JobOutput;
 import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.Invocation;
 import dev.braid.view.internal.terminal.Style;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Prints one JSON object per job. Bytes that are not valid UTF-8 appear as U+FFFD; an additional field with the suffix
@@ -39,19 +37,13 @@ public final class JsonReport implements Report {
     private final Screen screen;
     private final ScratchSpace scratch;
     private final FailureText failures;
-    private final Invocation invocation;
+    private final RunFields run;
 
-    /**
-     * Set by the thread that prints the first object. Only the first object includes the run's command line, which can be very long because
-     * it may list every input.
-     */
-    private final AtomicBoolean hasPrinted = new AtomicBoolean();
-
-    public JsonReport(Screen screen, ScratchSpace scratch, Style style, Invocation invocation) {
+    public JsonReport(Screen screen, ScratchSpace scratch, Style style, RunFields run) {
         this.screen = screen;
         this.scratch = scratch;
         this.failures = new FailureText(style);
-        this.invocation = invocation;
+        this.run = run;
     }
 
     @Override
@@ -93,11 +85,10 @@ public final class JsonReport implements Report {
     }
 
     private void end(JsonGenerator json, Screen target) throws IOException {
-        // An object written to a target other than the screen is stored for later, so it cannot be the first object printed.
-        if (target == screen && !hasPrinted.getAndSet(true)) {
-            json.writeStringField("run_command", invocation.commandLine());
+        if (target == screen) {
+            run.writePrinted(json);
         } else {
-            json.writeNullField("run_command");
+            run.writeSaved(json);
         }
         json.writeEndObject();
         json.writeRaw('\n');

@@ -64,12 +64,13 @@ public final class Summary {
     }
 
     /** Returns the summary as data for a trace. */
-    public EndedRun toEndedRun(int status, Observer.End end, String reason, String redactedReason, Optional<JobResult> decisiveFailure) {
+    public EndedRun toEndedRun(
+            int status, Observer.End end, Observer.End reportedEnd, String reason, String redactedReason, Optional<JobResult> decisiveFailure) {
         Tally.Counts counts = tally.counts();
         OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.jobCount() - counts.started()) : OptionalLong.empty();
         return new EndedRun(
-                status, end, reason, redactedReason, counts.of(JobOutcome.OK), counts.failed(), counts.of(JobOutcome.CANCELLED),
-                notStarted, decisiveFailure.map(JobTrace::toEndedProcess));
+                status, end, reportedEnd, reason, redactedReason, counts.of(JobOutcome.OK), counts.failed(),
+                counts.of(JobOutcome.CANCELLED), notStarted, decisiveFailure.map(JobTrace::toEndedProcess));
     }
 
     private String failuresByMember() {

@@ -10,6 +10,7 @@ import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.output.Screen;
+import dev.braid.cli.plan.Format;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.JobRate;
@@ -250,6 +251,9 @@ final class FanOutRun {
                 }
                 claimed.put(job.position(), job);
                 inputs.put(job.position(), job.standardInput());
+                if (options.output().format() == Format.JSON) {
+                    input.prefetch(); // the last job's line must be able to tell how many jobs there are
+                }
                 return job;
             }
         };

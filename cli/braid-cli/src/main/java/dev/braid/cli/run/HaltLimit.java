@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.CancellableContext;
+import dev.braid.Observer.End;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.plan.HaltPolicy;
@@ -92,6 +93,11 @@ final class HaltLimit {
     /** Like {@link #isSuccess}, but also counts the successes of the run that this one resumes. */
     synchronized boolean isSuccessWith(long earlierSuccesses) {
         return isSuccess() || (halt.event() == Event.SUCCESS && reaches(count + earlierSuccesses, input.jobCount() + input.doneJobCount()));
+    }
+
+    /** Returns the outcome of a run that has reached the threshold. */
+    End end() {
+        return halt.event() == Event.FAIL ? End.FAILED : End.SATISFIED;
     }
 
     /** Describes the count at which the threshold was reached, as in {@code the first failure} or {@code 3 failures}. */

@@ -155,6 +155,11 @@ final class JobLogFiles implements AutoCloseable {
         }
     }
 
+    /** Returns the absolute path of the log, unless it is a stream, a device or a pipe. */
+    Optional<Bytes> lockedPath() {
+        return lock.map(_ -> FileIdentity.resolve(target.name()));
+    }
+
     Optional<WaitingOutputs> waiting() {
         return waiting;
     }

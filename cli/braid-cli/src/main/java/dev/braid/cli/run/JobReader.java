@@ -102,7 +102,7 @@ final class JobReader {
     }
 
     private boolean isDone(Job job) {
-        boolean isDone = files.isDone(job) && files.unprintedResult(job).isEmpty();
+        boolean isDone = files.isDone(job);
         doneInputs.addAndGet(isDone ? job.inputCount() : 0);
         return isDone;
     }

@@ -12,12 +12,15 @@ import dev.braid.cli.plan.BlockLayout;
 import dev.braid.cli.plan.LogTarget;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.report.ChecksumFile;
+import dev.braid.cli.report.EarlierJobs;
+import dev.braid.cli.report.EarlierJobs.Treatment;
 import dev.braid.cli.report.EarlierRun;
 import dev.braid.cli.report.JobLog;
 import dev.braid.cli.report.JobNumbers;
 import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.ResultDirectory;
+import dev.braid.cli.report.RunFields;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
 import dev.braid.cli.run.VerifiedBlocks.TakenBlock;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Decides which jobs an earlier run has completed, and records this run's jobs in the job log and in {@code --results}. Thread-safe. */
@@ -39,10 +43,7 @@ final class RecordFiles implements AutoCloseable {
     private final Screen screen;
     private final Optional<JobLogFiles> log;
 
-    /** The numbers of skipped jobs that failed or succeeded in the earlier run. Incremented by the consumer thread. */
-    private final AtomicLong skippedFailures = new AtomicLong();
-
-    private final AtomicLong skippedSuccesses = new AtomicLong();
+    private final EarlierJobs earlierJobs = new EarlierJobs();
 
     /** The number of jobs that have been taken, but that a resumed run would repeat. Updated by any thread. */
     private final AtomicLong unlogged = new AtomicLong();
@@ -51,6 +52,14 @@ final class RecordFiles implements AutoCloseable {
     private EarlierRun earlier = EarlierRun.none();
     private Optional<VerifiedBlocks> blocks = Optional.empty();
     private Optional<ResultDirectory> results = Optional.empty();
+    private FailureListener onEarlierFailure = (_, _, _) -> {};
+
+    /** Receives the jobs that do not run again, although they failed in an earlier run. */
+    interface FailureListener {
+
+        /** @param ending how the job failed, such as {@code exit status 1} */
+        void failedEarlier(Job job, String ending, Supplier<String> commandLine);
+    }
 
     private RecordFiles(RunOptions options, JobCommand command, Screen screen) throws UsageException {
         this.options = options;
@@ -121,26 +130,38 @@ final class RecordFiles implements AutoCloseable {
         return blocks.isEmpty() && !options.sources().grouping().formsBatches();
     }
 
-    /** Returns whether an earlier run completed the job. Must be called only once for each job. */
+    /** Returns whether to skip a job, because an earlier run completed it and printed its output. Must be called only once for each job. */
     boolean isDone(Job job) {
-        boolean isDone = earlier.isDone(job.number());
-        if (isDone) {
-            (earlier.hasFailed(job.number()) ? skippedFailures : skippedSuccesses).incrementAndGet();
+        if (!earlier.isDone(job.number())) {
+            return false;
         }
-        return isDone;
+        Treatment treatment = unprintedResult(job).isEmpty() ? Treatment.SKIPPED : Treatment.REPLAYED;
+        if (earlier.hasFailed(job.number())) {
+            earlierJobs.addFailure(job.number(), treatment);
+            onEarlierFailure.failedEarlier(
+                    job, earlier.describeFailure(job.number()), () -> command.forShell(job, command.formFor(job, 1), 1));
+        } else {
+            earlierJobs.addSuccess(treatment);
+        }
+        return treatment == Treatment.SKIPPED;
     }
 
-    boolean hasSkippedFailures() {
-        return skippedFailures.get() > 0;
+    void onEarlierFailure(FailureListener listener) {
+        onEarlierFailure = listener;
     }
 
-    long skippedSuccesses() {
-        return skippedSuccesses.get();
+    EarlierJobs earlierJobs() {
+        return earlierJobs;
+    }
+
+    /** Returns the job log, if another run could resume it. */
+    Optional<RunFields.Log> resumableLog() {
+        return log.flatMap(JobLogFiles::lockedPath).map(path -> new RunFields.Log(path, earlier.exists()));
     }
 
     /** Prints a message if any jobs were skipped even though they failed in the earlier run. */
     void reportSkippedFailures() {
-        long count = skippedFailures.get();
+        long count = earlierJobs.failed();
         if (count > 0) {
             screen.printError("braid run: skipped " + count + (count == 1 ? " job" : " jobs")
                     + " that failed in an earlier run; use --resume-failed to rerun " + (count == 1 ? "it" : "them"));

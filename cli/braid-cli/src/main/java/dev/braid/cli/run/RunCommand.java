@@ -33,6 +33,7 @@ import dev.braid.cli.report.JsonReport;
 import dev.braid.cli.report.LineReport;
 import dev.braid.cli.report.OrderedLineReport;
 import dev.braid.cli.report.Report;
+import dev.braid.cli.report.RunFields;
 import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
 import dev.braid.cli.report.Tally;
@@ -158,14 +159,15 @@ public final class RunCommand {
                 Processes processes = new Processes(programs, options.limits().grace(), Processes.Inheritance.USER_FILES, signal);
                 ProcessRunner runner = processRunner(processes);
                 RunViews _ = views) {
-            Report report = files.withResultFiles(report(scratch, files));
+            var runFields = new RunFields(new Invocation(arguments), files.resumableLog(), input, files.earlierJobs());
+            Report report = files.withResultFiles(report(scratch, files, runFields));
             RunCanceller canceller = new RunCanceller(console, screen, processes, runner, scratch);
             progressForm().map(form -> views.addProgress(form, options.output().delivery(), console))
                     .filter(_ -> options.sources().grouping().size() == Grouping.AS_MANY_AS_FIT)
                     .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
-            views.open(options.views(), canceller);
+            views.open(options.views(), canceller, files.earlierJobs());
             files.openJobLog(); // opened last, because this truncates the file
-            return runJobs(command, input, runner, report, files, canceller);
+            return runJobs(command, input, runner, report, runFields, files, canceller);
         }
     }
 
@@ -181,16 +183,18 @@ public final class RunCommand {
     }
 
     private int runJobs(
-            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
+            JobCommand command, Input input, ProcessRunner processRunner, Report report, RunFields runFields, RecordFiles files,
+            RunCanceller canceller) {
         Trace trace = views.record(
-                TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
+                TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError),
+                input, files);
         JobRunner runner = new JobRunner(command, processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
         JobLimit jobs = jobLimit(processRunner);
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
         FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, signal, report, files, tally, screen, trace);
         canceller.listen(run);
-        EndedRun endedRun = runAndReport(run, input, files, context);
+        EndedRun endedRun = runAndReport(run, input, runFields, files, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);
         int status = canceller.exitStatus(endedRun.status());
         return status == ExitStatus.OK && files.hasLostEntries() ? ExitStatus.FAILED : status;
@@ -228,12 +232,12 @@ public final class RunCommand {
         return jobs;
     }
 
-    private Report report(ScratchSpace scratch, RecordFiles files) {
+    private Report report(ScratchSpace scratch, RecordFiles files, RunFields runFields) {
         Tags tags = options.output().format() == Format.TAGGED
                 ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeInput::new)
                 : new Tags.None();
         if (options.output().format() == Format.JSON) {
-            return new JsonReport(screen, scratch, style, new Invocation(arguments));
+            return new JsonReport(screen, scratch, style, runFields);
         }
         return switch (options.output().delivery()) {
             case LINES -> LineReport.ofLines(screen, scratch, tags, style);
@@ -243,11 +247,14 @@ public final class RunCommand {
         };
     }
 
-    private EndedRun runAndReport(FanOutRun run, Input input, RecordFiles files, Context context) {
+    private EndedRun runAndReport(FanOutRun run, Input input, RunFields runFields, RecordFiles files, Context context) {
         Summary summary = new Summary(tally, input, style);
         RunResult result;
         try (Context.Registration _ = context.onCancel(cause -> console.setStallTimeout(stallTimeout()))) {
             result = runToResult(run, input, files);
+            if (!result.reason().isEmpty()) {
+                runFields.stopped(result.reportedEnd(), result.reason());
+            }
             if (!result.isQuiet()) {
                 result = flush(run, result, input, files);
             }
@@ -255,9 +262,10 @@ public final class RunCommand {
             views.closeProgress();
         }
         printSummary(result, summary, files);
-        boolean hasEarlierFailures = files.hasSkippedFailures() && !run.limit().isSuccessWith(files.skippedSuccesses());
+        boolean hasEarlierFailures = files.earlierJobs().failed() > 0 && !run.limit().isSuccessWith(files.earlierJobs().succeeded());
         int status = result.exitStatus() == ExitStatus.OK && hasEarlierFailures ? ExitStatus.FAILED : result.exitStatus();
-        return summary.toEndedRun(status, result.end(), result.reason(), result.redactedReason(), result.decisiveFailure());
+        return summary.toEndedRun(
+                status, result.end(), result.reportedEnd(), result.reason(), result.redactedReason(), result.decisiveFailure());
     }
 
     /** Returns how long a stopped run waits on a blocked output stream before it gives up. */

@@ -18,16 +18,19 @@ import java.util.Optional;
  *
  * @param exitStatus the exit status of the command
  * @param end the outcome of the run, which is {@code COMPLETED} even if jobs failed, as long as the run was not stopped
+ * @param reportedEnd the outcome that reports show. For a halted run, it depends only on what the halt policy counts, whereas {@code end}
+ *     must tell a trace whether to record an error
  * @param reason why the run was stopped, or empty if it was not
  * @param redactedReason the reason as it appears in exported traces by default, which must not quote the input or the command
  * @param detail additional text that is printed after the reason
  * @param decisiveFailure the failure that stopped the run, if one did
  */
-record RunResult(int exitStatus, End end, String reason, String redactedReason, String detail, Optional<JobResult> decisiveFailure) {
+record RunResult(
+        int exitStatus, End end, End reportedEnd, String reason, String redactedReason, String detail, Optional<JobResult> decisiveFailure) {
 
     /** Creates a result whose reason quotes neither the input nor the command. */
     private RunResult(int exitStatus, End end, String reason, String detail, Optional<JobResult> decisiveFailure) {
-        this(exitStatus, end, reason, reason, detail, decisiveFailure);
+        this(exitStatus, end, end, reason, reason, detail, decisiveFailure);
     }
 
     /** Returns the result of a run that was not stopped. */
@@ -38,13 +41,14 @@ record RunResult(int exitStatus, End end, String reason, String redactedReason, 
     /** Returns the result of a run whose halt policy prevented further jobs from starting. */
     static RunResult halted(int exitStatus, HaltLimit limit) {
         String reason = "no more jobs started after " + limit.describeCount();
-        return new RunResult(exitStatus, End.COMPLETED, reason, limit.describeDecisiveJob(), Optional.empty());
+        return new RunResult(exitStatus, End.COMPLETED, limit.end(), reason, reason, limit.describeDecisiveJob(), Optional.empty());
     }
 
     /** Returns the result of a run whose halt policy cancelled the running jobs. */
     static RunResult stopped(int exitStatus, HaltLimit limit, Optional<JobResult> decisiveFailure) {
         End end = exitStatus == ExitStatus.OK ? End.SATISFIED : End.FAILED;
-        return new RunResult(exitStatus, end, "stopped at " + limit.describeCount(), limit.describeDecisiveJob(), decisiveFailure);
+        String reason = "stopped at " + limit.describeCount();
+        return new RunResult(exitStatus, end, limit.end(), reason, reason, limit.describeDecisiveJob(), decisiveFailure);
     }
 
     /** Returns the result for an output failure that is suppressed in {@code timeout}. Rethrows {@code timeout} if there is none. */
@@ -93,7 +97,8 @@ record RunResult(int exitStatus, End end, String reason, String redactedReason, 
         String reason = String.valueOf(failure.getMessage());
         return failure instanceof TruncatedInputException truncation && truncation.isAfterQuit()
                 ? bySignal(Signal.QUIT, reason)
-                : new RunResult(ExitStatus.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
+                : new RunResult(
+                        ExitStatus.FAILED, End.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
     }
 
     /** Returns this result, updated with an error that occurred while the remaining output was being printed. */
@@ -105,7 +110,8 @@ record RunResult(int exitStatus, End end, String reason, String redactedReason, 
         End newEnd = end == End.COMPLETED ? End.FAILED : end;
         return isKnown
                 ? this
-                : new RunResult(exitStatus, newEnd, reason, redactedReason, detail + "; " + failure.getMessage(), decisiveFailure);
+                : new RunResult(
+                        exitStatus, newEnd, reportedEnd, reason, redactedReason, detail + "; " + failure.getMessage(), decisiveFailure);
     }
 
     private static RunResult readerGone() {

@@ -7,11 +7,13 @@ import dev.braid.cli.os.OwnSockets;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.RunOptions.ViewOptions;
+import dev.braid.cli.report.EarlierJobs;
 import dev.braid.cli.report.ScreenStatus;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.Invocation;
 import dev.braid.cli.trace.Trace;
 import dev.braid.cli.view.CommandView;
+import dev.braid.cli.view.EarlierSuccesses;
 import dev.braid.cli.view.RecordingTrace;
 import dev.braid.cli.view.ViewFile;
 import dev.braid.view.internal.file.FileFormat;
@@ -44,7 +46,8 @@ final class RunViews implements AutoCloseable {
     private Optional<TerminalProgress> progress = Optional.empty();
     private Optional<PageServer> page = Optional.empty();
 
-    /** Set before the run begins. */
+    // These fields are set before the run begins.
+    private EarlierJobs earlier = new EarlierJobs();
     private Optional<RecordingTrace> recorded = Optional.empty();
 
     RunViews(Screen screen, Invocation invocation) {
@@ -69,7 +72,8 @@ final class RunViews implements AutoCloseable {
     }
 
     /** Opens the requested files. If the dashboard was requested, starts it and prints its address. */
-    void open(ViewOptions options, RunCanceller canceller) throws UsageException {
+    void open(ViewOptions options, RunCanceller canceller, EarlierJobs earlierJobs) throws UsageException {
+        earlier = earlierJobs;
         if (options.report().isPresent()) {
             openFile("--report ", options.report().get(), FileFormat.REPORT);
         }
@@ -110,16 +114,19 @@ final class RunViews implements AutoCloseable {
     }
 
     private void addPage(LineSink lines, Duration interval) {
+        views.add(new EarlierSuccesses(lines, earlier::skippedSuccesses));
         views.add(RunLog.begin(lines, interval));
         views.add(new CommandView(lines, invocation.commandLine()));
     }
 
     /** Wraps the trace so that it also sends events to the views. Returns {@code trace} itself if there are no views. */
-    Trace record(Trace trace, Input input) {
+    Trace record(Trace trace, Input input, RecordFiles files) {
         if (views.isEmpty()) {
             return trace;
         }
-        var recording = new RecordingTrace(trace, views, () -> new TaskTotal(input.jobCount(), input.isCountFinal()));
+        var recording = new RecordingTrace(
+                trace, views, () -> new TaskTotal(input.jobCount() + earlier.skippedFailures(), input.isCountFinal()), earlier::skippedFailures);
+        files.onEarlierFailure(recording::failedEarlier);
         recorded = Optional.of(recording);
         return recording;
     }

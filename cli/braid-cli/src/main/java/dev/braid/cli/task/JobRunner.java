@@ -11,9 +11,7 @@ import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.JobCommand;
-import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.io.IOException;
 import java.time.Duration;
@@ -253,22 +251,11 @@ public final class JobRunner {
             JobResult result = new JobResult(
                     job.withoutInput(), form, number, slot, member, start, Instant.now().minus(signalWait),
                     outcome, hasVerdict || poisonJobs.contains(job.number()), termination, problem, outputBytes, output);
-            jobTrace.onEnd(result, this::commandForShell);
+            jobTrace.onEnd(result, () -> command.forShell(job, form, slot));
             if (outcome.isFailure()) {
                 onFailure();
             }
             return result;
-        }
-
-        /** Returns a shell command that reruns the job, or an empty string if the job is invalid. */
-        private String commandForShell() {
-            if (!job.problem().isEmpty()) {
-                return "";
-            }
-            String text = form.commandLine(job, slot);
-            String separator = form instanceof Template ? " && " : " || exit; "; // && would guard only a script's first command
-            return command.directory(job, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
-                    + (job.standardInput().size() == 0 ? "" : " # with block " + job.number() + " as standard input");
         }
     }
 }

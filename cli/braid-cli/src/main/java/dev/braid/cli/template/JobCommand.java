@@ -8,6 +8,7 @@ import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellBuiltins;
+import dev.braid.cli.text.ShellQuoter;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -144,6 +145,17 @@ public final class JobCommand {
             return new Launch(predicted, Optional.empty());
         }
         return new Launch(program, script.filter(form -> form.problem(job).isEmpty()).map(form -> form));
+    }
+
+    /** Returns a shell command that reruns the job, or an empty string if the job is invalid. */
+    public String forShell(Job job, CommandForm form, int slot) {
+        if (!job.problem().isEmpty()) {
+            return "";
+        }
+        String text = form.commandLine(job, slot);
+        String separator = form instanceof Template ? " && " : " || exit; "; // && would guard only a script's first command
+        return directory(job, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
+                + (job.standardInput().size() == 0 ? "" : " # with block " + job.number() + " as standard input");
     }
 
     /** Returns the job's directory, or empty for the working directory. */

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
  *
  * @param status the exit status
  * @param end the run's outcome; a run that was not stopped counts as completed, even if some jobs failed
+ * @param reportedEnd the outcome that reports show, which names what triggered a halt
  * @param reason why the run was stopped, or empty if it was not. It may quote the input or the command
  * @param redactedReason the reason without any input or command text, for traces that must not contain them
  * @param succeeded the number of successful jobs
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
 public record EndedRun(
         int status,
         Observer.End end,
+        Observer.End reportedEnd,
         String reason,
         String redactedReason,
         long succeeded,
@@ -32,7 +34,7 @@ public record EndedRun(
     public EndedRun(
             int status, Observer.End end, String reason, long succeeded, long failed, long cancelled, OptionalLong notStarted,
             Optional<EndedProcess> decisiveFailure) {
-        this(status, end, reason, reason, succeeded, failed, cancelled, notStarted, decisiveFailure);
+        this(status, end, end, reason, reason, succeeded, failed, cancelled, notStarted, decisiveFailure);
     }
 
     /** Returns a copy without any input or command text; see {@link EndedProcess#withoutCommand}. */

@@ -13,7 +13,9 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.Recorder;
 import dev.braid.view.internal.model.TaskTotal;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +30,15 @@ final class JobObserver implements Observer {
 
     private final Recorder recorder;
     private final Supplier<TaskTotal> total;
+    private final LongSupplier skippedFailures;
 
     /** Set before the first task begins. */
     private volatile @Nullable ObservedRun run;
 
-    JobObserver(Recorder recorder, Supplier<TaskTotal> total) {
+    JobObserver(Recorder recorder, Supplier<TaskTotal> total, LongSupplier skippedFailures) {
         this.recorder = recorder;
         this.total = total;
+        this.skippedFailures = skippedFailures;
     }
 
     @Override
@@ -73,14 +77,21 @@ final class JobObserver implements Observer {
         }
     }
 
+    /** Records a job that failed in an earlier run as a task that takes no time. */
+    void failedEarlier(Job job, Outcome<?> failure) {
+        RecordedRun recorded = Objects.requireNonNull(run).recorded;
+        String text = job.content().toString();
+        recorded.taskStarted(new Task(recorded.run(), job.number()), text, () -> text).ended(failure, Duration.ZERO);
+    }
+
     /** Records the final outcome of the run. */
     void runEnded(EndedRun ended) {
         ObservedRun observed = run;
         if (observed != null && observed.summary != null) {
             Optional<Throwable> cause = ended.reason().isEmpty() ? Optional.empty() : Optional.of(new StopReason(ended.reason()));
             observed.recorded.ended(new Summary(
-                    ended.succeeded(), ended.failed(), ended.cancelled(), ended.notStarted(),
-                    observed.summary.elapsed(), ended.end(), cause));
+                    ended.succeeded(), ended.failed() + skippedFailures.getAsLong(), ended.cancelled(), ended.notStarted(),
+                    observed.summary.elapsed(), ended.reportedEnd(), cause));
         }
     }
 

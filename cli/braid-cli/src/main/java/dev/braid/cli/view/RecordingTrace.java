@@ -2,6 +2,7 @@ package dev.braid.cli.view;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.trace.EndedProcess;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.cli.trace.Trace;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Records a run for its views, and forwards all events to another trace. */
@@ -28,10 +30,11 @@ public final class RecordingTrace implements Trace {
      * Creates a trace.
      *
      * @param total supplies the number of jobs known so far
+     * @param skippedFailures supplies the number of jobs that failed in an earlier run, and that the run's own counts omit
      */
-    public RecordingTrace(Trace next, List<RunView> views, Supplier<TaskTotal> total) {
+    public RecordingTrace(Trace next, List<RunView> views, Supplier<TaskTotal> total, LongSupplier skippedFailures) {
         this.next = next;
-        this.observer = new JobObserver(new Recorder(INTERVAL, views), total);
+        this.observer = new JobObserver(new Recorder(INTERVAL, views), total, skippedFailures);
     }
 
     @Override
@@ -48,6 +51,15 @@ public final class RecordingTrace implements Trace {
     public Map<String, String> childVariables() {
         observer.processStarting();
         return next.childVariables();
+    }
+
+    /**
+     * Records a job that does not run again, although it failed in an earlier run.
+     *
+     * @param ending how the job failed, such as {@code exit status 1}
+     */
+    public void failedEarlier(Job job, String ending, Supplier<String> commandLine) {
+        observer.failedEarlier(job, EarlierFailure.of(ending, commandLine.get()));
     }
 
     /** Records which cluster member ran the current job. */

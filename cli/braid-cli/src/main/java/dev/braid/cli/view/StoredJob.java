@@ -8,6 +8,7 @@ import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Transcript;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,49 +17,62 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * A job parsed from {@code --jsonl} output. Times are in nanoseconds since the epoch.
+ * A job parsed from {@code --jsonl} output. Times are in nanoseconds since the epoch. It is serializable for {@link DeferredJobs}.
  *
  * @param number the 1-based job number
  * @param outcome the value of the JSON field {@code outcome}
+ * @param runStart the start time of the job's run, or 0 if it is unknown
  * @param queued when the job's input was read
- * @param process the job's process, or empty if the job was not started
- * @param runCommand the command line of the whole run; usually empty, because only one job of a run records it
+ * @param hasStarted false if the job has no process, in which case the components below are meaningless
+ * @param member the cluster member that ran the process, or empty if it did not run on a cluster
+ * @param ending how the process terminated, such as {@code exit status 3}
+ * @param errors an excerpt of the standard error, unless the job succeeded
+ * @param output an excerpt of the standard output, unless the job succeeded
  */
-record StoredJob(long number, String text, String outcome, long queued, Optional<StoredProcess> process, String runCommand) {
+record StoredJob(
+        long number, String text, String outcome, long runStart, long queued, boolean hasStarted, long start, long end, int slot,
+        String member, String command, String ending, String problem, String errors, String output) implements Serializable {
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
     /** A longer {@code argv} is dropped to bound memory. It is more than a job of several inputs gets, and too long to be displayed. */
     private static final int MAX_ARGV_BYTES = 200_000;
 
-    /**
-     * The process that ran a job.
-     *
-     * @param member the cluster member that ran the process, or empty if it did not run on a cluster
-     * @param result the outcome of the process
-     * @param command supplies the command line lazily, because it is rarely needed
-     */
-    record StoredProcess(long start, long end, int slot, String member, Outcome<?> result, Supplier<String> command) {
+    boolean isSuccess() {
+        return outcome.equals("ok");
+    }
 
-        Duration duration() {
-            return Duration.ofNanos(end - start);
+    boolean isCancelled() {
+        return outcome.equals("cancelled");
+    }
+
+    Duration duration() {
+        return Duration.ofNanos(end - start);
+    }
+
+    Outcome<?> result() {
+        var transcript = new Transcript(command, errors, output);
+        if (isCancelled()) {
+            return ProcessFailure.cancelled(transcript, 1);
         }
+        return isSuccess()
+                ? new Outcome.Success<>(text, 1)
+                : new Outcome.Failure<>(new ProcessFailure(outcome.equals("timeout") ? "timed out" : ending, problem, transcript), 1);
     }
 
     /**
      * Reads a job from a JSON object.
      *
      * @param json a parser positioned at the start of the object; it is left at the end of the object
+     * @param run receives the fields that describe the job's run
      * @throws IOException if the JSON is malformed, or a numeric field contains no valid number
      * @throws IllegalArgumentException if the value is not an object, a required field is missing, or a field has the wrong structure
      * @throws java.time.DateTimeException if a timestamp is invalid
      * @throws ArithmeticException if a number or a time is too large
      */
-    static StoredJob read(JsonParser json) throws IOException {
+    static StoredJob read(JsonParser json, StoredRunFields run) throws IOException {
         long number = -1;
         int slot = 0;
         String member = "";
@@ -69,7 +83,6 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         String queued = "";
         String start = "";
         String end = "";
-        String runCommand = "";
         String commandLine = "";
         List<Bytes> argv = List.of();
         var out = new ExcerptSink((_, _) -> {});
@@ -93,7 +106,6 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
                 case "argv" -> argv = readWords(json, word -> Bytes.of(word.getText()));
                 case "argv_base64" -> argv = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
                 case "command" -> commandLine = isContinued ? "# the command is too long to show" : json.getText();
-                case "run_command" -> runCommand = json.getText();
                 case "outcome" -> outcome = json.getText();
                 case "problem" -> problem = json.getText();
                 case "exit" -> ending = "exit status " + json.getIntValue();
@@ -103,7 +115,7 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
                 case "end" -> end = json.getText();
                 case "stdout" -> addOutput(json, outcome, out);
                 case "stderr" -> addOutput(json, outcome, err);
-                default -> json.skipChildren();
+                default -> run.read(field, json);
             }
             if (json.currentToken().isStructStart()) {
                 throw new IllegalArgumentException("expected a string, but found an array or object");
@@ -112,22 +124,15 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {
             throw new IllegalArgumentException("a field is missing");
         }
-        Supplier<String> command = command(commandLine, argv);
-        Outcome<?> result = switch (outcome) {
-            case "timeout", "failed" -> new Outcome.Failure<>(
-                    new ProcessFailure(outcome.equals("failed") ? ending : "timed out", problem, transcript(command, err, out)), 1);
-            case "cancelled" -> ProcessFailure.cancelled(transcript(command, err, out), 1);
-            default -> new Outcome.Success<>(text, 1);
-        };
-        Optional<StoredProcess> process = start.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, member, result, command));
-        return new StoredJob(number, Bytes.of(text).toString(), outcome, nanos(queued), process, runCommand);
+        boolean hasStarted = !start.isEmpty();
+        String command = commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine; // earlier versions wrote only argv
+        return new StoredJob(
+                number, Bytes.of(text).toString(), outcome, run.start(), nanos(queued), hasStarted, hasStarted ? nanos(start) : 0,
+                hasStarted ? nanos(end) : 0, slot, member, command, ending, problem, textOf(err, outcome), textOf(out, outcome));
     }
 
-    /** Falls back to {@code argv}, because earlier versions did not write the {@code command} field. */
-    private static Supplier<String> command(String commandLine, List<Bytes> argv) {
-        return () -> commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine;
+    private static String textOf(ExcerptSink excerpt, String outcome) {
+        return outcome.equals("ok") ? "" : excerpt.text();
     }
 
     /** Appends the current string to the excerpt. The output of a successful job is not needed, so it is not even decoded. */
@@ -136,10 +141,6 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
             byte[] bytes = json.getText().getBytes(StandardCharsets.UTF_8);
             excerpt.accept(bytes, bytes.length);
         }
-    }
-
-    private static Transcript transcript(Supplier<String> command, ExcerptSink err, ExcerptSink out) {
-        return new Transcript(command.get(), err.text(), out.text());
     }
 
     private interface WordReader {
@@ -170,7 +171,7 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
      * Parses a timestamp in the format of {@link Instant#toString}. The usual form has a fast path, because {@link Instant#parse} would
      * account for half of the time spent reading a file.
      */
-    private static long nanos(String time) {
+    static long nanos(String time) {
         if (time.length() != USUAL_TIME.length() || !time.endsWith("Z")) {
             return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(time));
         }

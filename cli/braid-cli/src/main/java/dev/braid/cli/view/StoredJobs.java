@@ -15,6 +15,9 @@ import java.util.Optional;
  */
 final class StoredJobs {
 
+    /** A job, and what its line says about its run. */
+    record Line(StoredJob job, StoredRunFields run) {}
+
     /** A file that starts with this many invalid lines is assumed not to be {@code --jsonl} output. */
     private static final int MAX_LEFT_OUT_FIRST = 100;
 
@@ -37,15 +40,16 @@ final class StoredJobs {
      *
      * @throws IOException if the input cannot be read or is not {@code --jsonl} output
      */
-    Optional<StoredJob> next() throws IOException {
+    Optional<Line> next() throws IOException {
         while (hasJobs || leftOut < MAX_LEFT_OUT_FIRST) {
             try {
                 if (json.nextToken() == null) {
                     break;
                 }
-                StoredJob job = StoredJob.read(json);
+                var run = new StoredRunFields();
+                var line = new Line(StoredJob.read(json, run), run);
                 hasJobs = true;
-                return Optional.of(job);
+                return Optional.of(line);
             } catch (JsonProcessingException e) {
                 boolean isRead = json.releaseBuffered(OutputStream.nullOutputStream()) == 0;
                 leaveOut(isRead);

@@ -1,38 +1,31 @@
 package dev.braid.cli.view;
 
-import dev.braid.Observer.End;
-import dev.braid.Observer.Run;
-import dev.braid.Observer.Summary;
-import dev.braid.cli.view.StoredJob.StoredProcess;
+import dev.braid.cli.output.ScratchSpace;
+import dev.braid.cli.view.StoredJobs.Line;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
-import dev.braid.view.internal.model.Replay;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Replays runs from {@code --jsonl} output. Each job is forwarded as soon as it is read, because the jobs may not all fit in memory.
- * Several runs may have been appended to the same file, so a repeated job number starts a new run.
+ * Sorts the lines of {@code --jsonl} output into runs, and replays them. Several runs may have been appended to the same file, even
+ * concurrently. In the output of earlier versions, only a repeated job number shows that another run has started.
  */
 public final class StoredRuns {
 
-    /** Tells the user that the run's outcome is only inferred, because the command may have been killed before it printed all jobs. */
-    private static final String SOURCE = "inferred from its --jsonl output";
+    /** How many runs can wait for further lines. If there are more, the one that has waited longest is ended. */
+    private static final int MAX_OPEN_RUNS = 100;
 
     private final StoredJobs jobs;
+    private final Optional<Line> first;
 
-    /** The next job to replay, or empty at the end of the input. */
-    private Optional<StoredJob> next;
-
-    /** The replay clock, which is the latest finish time seen so far in the current run. */
-    private long now;
+    /** The runs that may have further lines, keyed by job log or else by start time, least recently used first. */
+    private final SequencedMap<String, ReplayedRun> open = new LinkedHashMap<>();
 
     /**
      * Starts reading.
@@ -42,12 +35,12 @@ public final class StoredRuns {
      */
     public StoredRuns(InputStream text) throws IOException {
         this.jobs = new StoredJobs(text);
-        this.next = jobs.next();
+        this.first = jobs.next();
     }
 
-    /** Returns true if there are no more jobs. */
+    /** Returns true if there are no jobs. */
     public boolean isEmpty() {
-        return next.isEmpty();
+        return first.isEmpty();
     }
 
     /** Returns whether the last line was skipped because it was truncated. Valid once the whole input has been read. */
@@ -61,56 +54,44 @@ public final class StoredRuns {
     }
 
     /**
-     * Reads the remaining jobs, and writes the event log of their runs. If there are no jobs, writes one empty run.
+     * Reads the jobs, and writes the event log of their runs. If there are no jobs, writes one empty run.
      *
+     * @param scratch holds the failed jobs of runs that may be resumed further on
      * @throws IOException if the input cannot be read
      */
-    public void writeTo(LineSink sink) throws IOException {
-        now = next.map(StoredJob::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
-        var log = new RunLog(sink, Duration.ZERO, TimeUnit.NANOSECONDS.toMillis(now), () -> now);
-        for (long id = 1; id == 1 || next.isPresent(); id++) {
-            writeRun(id, log, sink);
+    public void writeTo(LineSink sink, ScratchSpace scratch) throws IOException {
+        long epoch = first.map(line -> line.job().queued()).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        var log = new RunLog(sink, Duration.ZERO, TimeUnit.NANOSECONDS.toMillis(epoch), () -> epoch);
+        long lastId = 0;
+        for (Optional<Line> next = first; next.isPresent(); next = jobs.next()) {
+            StoredJob job = next.get().job();
+            StoredRunFields fields = next.get().run();
+            String key = fields.jobLog().isEmpty() ? Long.toString(fields.start()) : fields.jobLog();
+            ReplayedRun run = open.get(key);
+            if (run == null || !run.includes(job, fields)) {
+                end(key);
+                run = new ReplayedRun(++lastId, fields, job.queued(), sink, log, scratch);
+            }
+            open.putLast(key, run);
+            run.add(job, fields);
+            if (run.isWhole()) {
+                end(key);
+            } else if (open.size() > MAX_OPEN_RUNS) {
+                end(open.firstEntry().getKey());
+            }
+        }
+        for (ReplayedRun run : open.values()) {
+            run.end();
+        }
+        if (first.isEmpty()) {
+            new ReplayedRun(1, new StoredRunFields(), epoch, sink, log, scratch).end();
         }
     }
 
-    private void writeRun(long id, RunLog log, LineSink sink) throws IOException {
-        long begin = next.map(StoredJob::queued).orElse(now);
-        now = begin;
-        var run = new Replay(log, new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty()), begin);
-        var numbers = new SeenNumbers();
-        Map<String, Long> outcomes = new HashMap<>();
-        String command = "";
-        Optional<StoredProcess> firstJob = Optional.empty();
-        for (; next.isPresent() && numbers.add(next.get().number()); next = jobs.next()) {
-            StoredJob job = next.get();
-            command = command.isEmpty() ? job.runCommand() : command;
-            firstJob = firstJob.or(job::process);
-            outcomes.merge(job.outcome(), 1L, Long::sum);
-            job.process().ifPresentOrElse(process -> {
-                now = Math.max(now, process.end());
-                run.addEnded(
-                        job.number(), job.text(), process.member(), process.slot() - 1,
-                        process.start(), process.result(), process.duration());
-            }, run::addNotStarted);
+    private void end(String key) throws IOException {
+        ReplayedRun run = open.remove(key);
+        if (run != null) {
+            run.end();
         }
-        if (command.isEmpty()) {
-            firstJob.ifPresent(job -> CommandView.write(sink, id, "firstJob", job.command().get()));
-        } else {
-            CommandView.write(sink, id, "command", command);
-        }
-        if (next.isEmpty() && isCutOff()) {
-            run.breakOff();
-        } else {
-            run.end(summary(outcomes, Duration.ofNanos(now - begin)));
-        }
-    }
-
-    private static Summary summary(Map<String, Long> outcomes, Duration elapsed) {
-        long failed = outcomes.getOrDefault("failed", 0L) + outcomes.getOrDefault("timeout", 0L);
-        long cancelled = outcomes.getOrDefault("cancelled", 0L);
-        long skipped = outcomes.getOrDefault("skipped", 0L);
-        End end = cancelled + skipped == 0 ? End.COMPLETED : failed > 0 ? End.FAILED : End.CANCELLED;
-        return new Summary(
-                outcomes.getOrDefault("ok", 0L), failed, cancelled, OptionalLong.of(skipped), elapsed, end, Optional.of(new StopReason(SOURCE)));
     }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JsonTest {
 
     private static final String[] FIELDS = {
-        "seq", "input", "queued", "argv", "command", "slot", "start", "end", "exit", "signal", "outcome", "stdout", "stderr", "run_command"
+        "seq", "input", "queued", "argv", "command", "slot", "start", "end", "exit", "signal", "outcome", "stdout", "stderr", "run_command",
+        "run_start", "run_jobs", "run_outcome", "run_stop_reason"
     };
 
     @TempDir

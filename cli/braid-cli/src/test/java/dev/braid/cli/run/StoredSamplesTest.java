@@ -166,13 +166,19 @@ class StoredSamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run.jsonl", "run.html"})
+    @ValueSource(strings = {"run.jsonl", "resumed.jsonl", "run.html"})
     void a_stored_run_can_be_converted_to_a_report(String sample) throws Exception {
         Path page = directory.resolve("page.html");
 
         assertThat(new Command().report(List.of(Bytes.of(copy(sample)), Bytes.of(page.toString()))))
                 .isEqualTo(new Result(0, page + "\n", ""));
         assertThat(page).content(StandardCharsets.UTF_8).contains("\"succeeded\":2,\"failed\":1", "disk full\\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run.jsonl, unknown 2 1 0", "resumed.jsonl, completed 2 1 0"})
+    void stored_JSON_lines_count_as_a_completed_run_only_if_they_give_its_number_of_jobs(String sample, String end) throws Exception {
+        assertThat(ReportData.of(Files.readString(Path.of(copy(sample))), directory).ends()).containsExactly(end);
     }
 
     @ParameterizedTest

@@ -305,12 +305,12 @@ class ViewsTest {
     }
 
     @Test
-    void a_file_truncated_in_its_first_line_yields_an_empty_unfinished_run() throws Exception {
+    void a_file_truncated_in_its_first_line_yields_an_empty_run_whose_end_is_unknown() throws Exception {
         Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
 
         assertThat(result.status()).isZero();
         assertThat(result.err()).contains("run.jsonl: skipped the last line, which is truncated");
-        assertThat(log()).contains("\"began\"").doesNotContain("\"end");
+        assertThat(log()).contains("\"began\"", "\"outcome\":\"unknown\"");
     }
 
     @Test

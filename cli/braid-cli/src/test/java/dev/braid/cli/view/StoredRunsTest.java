@@ -3,6 +3,8 @@ package dev.braid.cli.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.output.ScratchSpace;
+import dev.braid.cli.text.Bytes;
 import dev.braid.view.internal.log.LineSink;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -37,6 +39,7 @@ class StoredRunsTest {
     private static final Pattern END =
             Pattern.compile("\\{\"run\":\\d+,\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+),\"notStarted\":(\\d+)}");
 
+    private final ScratchSpace scratch = new ScratchSpace(Bytes.of(System.getProperty("java.io.tmpdir")));
     private final List<String> log = new ArrayList<>();
 
     private final LineSink sink = new LineSink() {
@@ -56,8 +59,8 @@ class StoredRunsTest {
     private StoredRuns read(byte[] text) throws IOException {
         log.clear();
         var runs = new StoredRuns(new ByteArrayInputStream(text));
-        if (!runs.isEmpty()) {
-            runs.writeTo(sink);
+        if (!runs.isEmpty() || runs.isCutOff()) {
+            runs.writeTo(sink, scratch);
         }
         return runs;
     }
@@ -78,7 +81,7 @@ class StoredRunsTest {
     @Test
     void all_complete_lines_are_read_wherever_the_file_is_truncated() throws Exception {
         byte[] whole = (String.join("\n", LINES) + "\n").getBytes(StandardCharsets.UTF_8);
-        List<String> expected = List.of("", "1 0 0 0", "1 1 0 0", "1 1 1 0", "1 1 1 1");
+        List<String> expected = List.of("0 0 0 0", "1 0 0 0", "1 1 0 0", "1 1 1 0", "1 1 1 1");
         List<String> jobs = List.of("[1,0,", "[2,1,", "[3,0,");
 
         for (int length = 0; length <= whole.length; length++) {
@@ -89,8 +92,8 @@ class StoredRunsTest {
 
             StoredRuns runs = read(cut);
 
-            // A truncated run has no final entry, so it has no counts.
-            assertThat(String.join("", counts())).as(text).isEqualTo(isBetweenLines ? expected.get(lines) : "");
+            assertThat(String.join("", counts())).as(text).isEqualTo(lines == 0 && isBetweenLines ? "" : expected.get(lines));
+            assertThat(log).as(text).noneMatch(line -> line.contains("completed"));
             assertThat(jobs.stream().filter(String.join("", log)::contains)).as(text).hasSize(Math.min(lines, jobs.size()));
             assertThat(runs.isCutOff()).as(text).isEqualTo(!isBetweenLines);
             assertThat(runs.leftOut()).as(text).isZero();
@@ -166,7 +169,7 @@ class StoredRunsTest {
     void an_endless_array_is_refused(String start) {
         Iterator<String> texts = Stream.concat(Stream.of(line(1), start), Stream.generate(() -> "\"a\",".repeat(1_000))).iterator();
 
-        assertThatThrownBy(() -> new StoredRuns(textOf(texts::next)).writeTo(sink)).hasMessageStartingWith("line 2 has more than 32 MB");
+        assertThatThrownBy(() -> new StoredRuns(textOf(texts::next)).writeTo(sink, scratch)).hasMessageStartingWith("line 2 has more than 32 MB");
     }
 
     @Test
@@ -196,7 +199,7 @@ class StoredRunsTest {
 
             @Override
             public void flush() {}
-        });
+        }, scratch);
 
         assertThat(waiting).hasSizeGreaterThan(10).allMatch(count -> count < 2_000);
     }
