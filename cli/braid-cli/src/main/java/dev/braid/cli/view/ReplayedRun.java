@@ -129,7 +129,7 @@ final class ReplayedRun {
         if (!job.hasStarted() || !started.computeIfAbsent(fields.start(), _ -> new NumberSet()).add(job.number())) {
             return;
         }
-        firstJob = firstJob.isEmpty() ? job.command() : firstJob;
+        firstJob = firstJob.isEmpty() ? fields.jobCommand() : firstJob;
         if (job.isSuccess()) {
             if (succeeded.add(job.number())) {
                 forward(job);

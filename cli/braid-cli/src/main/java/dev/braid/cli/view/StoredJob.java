@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A job parsed from {@code --jsonl} output. Times are in nanoseconds since the epoch. It is serializable for {@link DeferredJobs}.
@@ -28,12 +29,11 @@ import java.util.List;
  * @param hasStarted false if the job has no process, in which case the components below are meaningless
  * @param member the cluster member that ran the process, or empty if it did not run on a cluster
  * @param ending how the process terminated, such as {@code exit status 3}
- * @param errors an excerpt of the standard error, unless the job succeeded
- * @param output an excerpt of the standard output, unless the job succeeded
+ * @param command the job's command. Like the excerpts of its output that follow, it is empty if the job succeeded
  */
 record StoredJob(
         long number, String text, String outcome, long runStart, long queued, boolean hasStarted, long start, long end, int slot,
-        String member, String command, String ending, String problem, String errors, String output) implements Serializable {
+        String member, String ending, String problem, String command, String errors, String output) implements Serializable {
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
@@ -125,14 +125,17 @@ record StoredJob(
             throw new IllegalArgumentException("a field is missing");
         }
         boolean hasStarted = !start.isEmpty();
-        String command = commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine; // earlier versions wrote only argv
+        Supplier<String> command = command(commandLine, argv);
+        run.setJobCommand(command);
+        Transcript shown = outcome.equals("ok") ? Transcript.NONE : new Transcript(command.get(), err.text(), out.text());
         return new StoredJob(
                 number, Bytes.of(text).toString(), outcome, run.start(), nanos(queued), hasStarted, hasStarted ? nanos(start) : 0,
-                hasStarted ? nanos(end) : 0, slot, member, command, ending, problem, textOf(err, outcome), textOf(out, outcome));
+                hasStarted ? nanos(end) : 0, slot, member, ending, problem, shown.command(), shown.errors(), shown.output());
     }
 
-    private static String textOf(ExcerptSink excerpt, String outcome) {
-        return outcome.equals("ok") ? "" : excerpt.text();
+    /** Falls back to {@code argv}, because earlier versions did not write the {@code command} field. */
+    private static Supplier<String> command(String commandLine, List<Bytes> argv) {
+        return () -> commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine;
     }
 
     /** Appends the current string to the excerpt. The output of a successful job is not needed, so it is not even decoded. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -22,6 +23,9 @@ final class StoredRunFields {
     private long[] earlierFailed = {};
     private String outcome = "";
     private String stopReason = "";
+
+    /** Supplies the job's own command lazily, because it is rarely needed. */
+    private Supplier<String> jobCommand = () -> "";
 
     /** Reads the value at the parser's position, or skips it if the field is unknown. */
     void read(String field, JsonParser json) throws IOException {
@@ -48,6 +52,15 @@ final class StoredRunFields {
             numbers.add(json.getLongValue());
         }
         return numbers.build().toArray();
+    }
+
+    void setJobCommand(Supplier<String> supplier) {
+        jobCommand = supplier;
+    }
+
+    /** Returns the job's command, which stands in for the run's command line if that is unknown. */
+    String jobCommand() {
+        return jobCommand.get();
     }
 
     /** Adds the fields from another line of the same run. */
