@@ -1,5 +1,7 @@
 /** Example programs that use Braid. */
 module dev.braid.examples {
+    requires activemq.client;
+    requires com.rabbitmq.client;
     requires dev.braid;
     requires dev.braid.hazelcast;
     requires dev.braid.opentelemetry;
@@ -7,6 +9,7 @@ module dev.braid.examples {
     requires io.opentelemetry.sdk;
     requires io.opentelemetry.sdk.testing;
     requires io.opentelemetry.sdk.trace;
+    requires jakarta.messaging;
     requires java.net.http;
     requires java.sql;
     requires jdk.management;

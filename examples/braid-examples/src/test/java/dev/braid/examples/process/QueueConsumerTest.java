@@ -15,7 +15,6 @@ import dev.braid.examples.StoppedClock;
 import dev.braid.examples.Tenant;
 import dev.braid.examples.process.QueueConsumer.Message;
 import dev.braid.examples.process.QueueConsumer.Result;
-import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -30,8 +29,6 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.activemq.ActiveMQConnectionFactory;
-import org.apache.activemq.broker.BrokerService;
-import org.apache.activemq.broker.region.DestinationStatistics;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,15 +49,14 @@ class QueueConsumerTest {
     private static final long TRIGGER = 70;
 
     /** What the handler of the trigger does. An idle consumer's queue has no later messages. */
-    enum Load { BUSY, IDLE, STUCK, IGNORING_INTERRUPTS, SPINNING, FAILING, PAST_DEADLINE }
+    enum Load { BUSY, IDLE, STUCK, IGNORING_INTERRUPTS, SPINNING, OUTAGE, BROKER_FAILING, PAST_DEADLINE }
 
-    private final BrokerService broker = new BrokerService();
     private final List<String> events = new ArrayList<>();
 
     @TempDir
     Path directory;
 
-    private String url;
+    private ActiveMqServer server;
     private int acknowledgeMode = INDIVIDUAL_ACKNOWLEDGE;
     private Consumer<ProcessHandle> signal = ProcessHandle::destroy;
     private List<Long> sent = List.of();
@@ -68,18 +64,12 @@ class QueueConsumerTest {
 
     @BeforeEach
     void startBroker() throws Exception {
-        broker.setDataDirectoryFile(directory.toFile());
-        broker.setPersistent(false);
-        broker.setUseJmx(false);
-        broker.setUseShutdownHook(false);
-        var connector = broker.addConnector("tcp://127.0.0.1:0");
-        broker.start();
-        url = "tcp://127.0.0.1:" + connector.getConnectUri().getPort() + "?wireFormat.maxInactivityDuration=0";
+        server = new ActiveMqServer(directory);
     }
 
     @AfterEach
     void stopBroker() throws Exception {
-        broker.stop();
+        server.broker.stop();
     }
 
     @ParameterizedTest
@@ -110,9 +100,18 @@ class QueueConsumerTest {
         assertThat(redelivered).contains(TRIGGER);
     }
 
+    @Test
+    void SIGTERM_during_an_outage_stops_the_retries_after_the_grace_period_and_closes_the_connection() throws Exception {
+        assertThat(run(Load.OUTAGE)).isEqualTo(143);
+
+        assertNothingIsLost();
+        assertThat(events).contains("closed");
+        assertThat(redelivered).contains(TRIGGER);
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"FAILING", "PAST_DEADLINE"})
-    void a_failure_or_deadline_stops_the_consumer_and_closes_its_connection(Load load) throws Exception {
+    @EnumSource(names = {"BROKER_FAILING", "PAST_DEADLINE"})
+    void a_broker_failure_or_deadline_stops_the_consumer_and_closes_its_connection(Load load) throws Exception {
         assertThat(run(load)).isEqualTo(1);
 
         assertNothingIsLost();
@@ -134,7 +133,7 @@ class QueueConsumerTest {
     void CLIENT_ACKNOWLEDGE_loses_the_messages_in_progress_as_the_manual_warns() throws Exception {
         acknowledgeMode = CLIENT_ACKNOWLEDGE;
 
-        assertThat(run(Load.FAILING)).isEqualTo(1);
+        assertThat(run(Load.BROKER_FAILING)).isEqualTo(1);
 
         assertThat(messages("stored")).doesNotContain(TRIGGER);
         assertThat(redelivered).doesNotContain(TRIGGER);
@@ -143,12 +142,10 @@ class QueueConsumerTest {
     /** Fills the queue, runs the consumer until it exits, and then empties the queue. */
     private int run(Load load) throws Exception {
         sent = LongStream.rangeClosed(1, load == Load.IDLE ? TRIGGER : 300).boxed().toList();
-        try (JMSContext connection = new ActiveMQConnectionFactory(url).createContext()) {
-            sent.forEach(id -> connection.createProducer().send(QUEUE, String.valueOf(id)));
-        }
+        server.send(QUEUE, sent);
         Process program = Tenant.jvmWithProvider(directory)
                 .options(load == Load.SPINNING ? new String[] {"-Djdk.virtualThreadScheduler.parallelism=1"} : new String[0])
-                .command(Program.class, load.name(), url, String.valueOf(acknowledgeMode))
+                .command(Program.class, load.name(), server.url, String.valueOf(acknowledgeMode))
                 .redirectErrorStream(false).redirectError(Redirect.DISCARD).start();
         try {
             program.inputReader().lines().forEach(line -> {
@@ -158,26 +155,10 @@ class QueueConsumerTest {
                 }
             });
             int status = program.waitFor();
-            redelivered = receiveRemaining();
+            redelivered = server.drainTexts(QUEUE).stream().map(Long::valueOf).toList();
             return status;
         } finally {
             program.destroyForcibly();
-        }
-    }
-
-    private List<Long> receiveRemaining() throws Exception {
-        DestinationStatistics statistics = broker.getDestination(QUEUE).getDestinationStatistics();
-        while (statistics.getConsumers().getCount() > 0) {
-            Thread.sleep(10); // the broker has not yet noticed that the connection is closed
-        }
-        long remaining = statistics.getMessages().getCount();
-        try (JMSContext connection = new ActiveMQConnectionFactory(url).createContext()) {
-            JMSConsumer consumer = connection.createConsumer(QUEUE);
-            List<Long> received = new ArrayList<>();
-            while (received.size() < remaining) {
-                received.add(Long.valueOf(consumer.receive().getBody(String.class)));
-            }
-            return received;
         }
     }
 
@@ -199,12 +180,12 @@ class QueueConsumerTest {
         private final StoppedClock clock = new StoppedClock();
 
         private final Load load;
-        private final JmsBroker broker;
+        private final ActiveMqBroker broker;
 
         /** Opens when a message after the trigger is acknowledged or, if the queue has none, when any message is. */
         private final CountDownLatch acknowledged = new CountDownLatch(1);
 
-        private Program(Load load, JmsBroker broker) {
+        private Program(Load load, ActiveMqBroker broker) {
             this.load = load;
             this.broker = broker;
         }
@@ -212,7 +193,13 @@ class QueueConsumerTest {
         public static void main(String[] args) throws Exception {
             try {
                 Tenant.select("acme");
-                new Program(Load.valueOf(args[0]), new JmsBroker(args[1], QUEUE.getQueueName(), Integer.parseInt(args[2]))).consume();
+                var factory = new ActiveMQConnectionFactory(args[1]) {
+                    @Override
+                    public JMSContext createContext(int acknowledgeMode) {
+                        return super.createContext(Integer.parseInt(args[2]));
+                    }
+                };
+                new Program(Load.valueOf(args[0]), new ActiveMqBroker(factory, QUEUE.getQueueName())).consume();
             } finally {
                 IO.println("returned");
             }
@@ -223,15 +210,15 @@ class QueueConsumerTest {
             var consumer = new QueueConsumer(this, message -> retrying.call(() -> handle(message)),
                     batch -> batch.forEach(result -> IO.println("stored " + result.value())));
             Duration cleanup = load == Load.IGNORING_INTERRUPTS || load == Load.SPINNING ? ZERO : ofHours(1);
-            Duration grace = load == Load.STUCK ? ofMillis(1) : cleanup;
+            Duration grace = load == Load.STUCK || load == Load.OUTAGE ? ofMillis(1) : cleanup;
             clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(grace, cleanup)));
         }
 
         private Result handle(Message message) throws IOException, InterruptedException {
             IO.println("handling as " + Tenant.current());
-            if (message.id() == TRIGGER) {
+            if (Long.parseLong(message.body()) == TRIGGER) {
                 acknowledged.await();
-                if (load != Load.FAILING && load != Load.PAST_DEADLINE) {
+                if (load != Load.BROKER_FAILING && load != Load.PAST_DEADLINE) {
                     IO.println("ready");
                 }
                 switch (load) {
@@ -239,7 +226,8 @@ class QueueConsumerTest {
                     case STUCK -> awaitInterrupt();
                     case IGNORING_INTERRUPTS -> new Semaphore(0).acquireUninterruptibly();
                     case SPINNING -> occupyCarrier();
-                    case FAILING -> throw new IOException("malformed message");
+                    case OUTAGE -> throw new IOException("connection refused");
+                    case BROKER_FAILING -> throw new QueueConsumer.BadMessageException("malformed message");
                     case PAST_DEADLINE -> {
                         Thread.ofPlatform().start(() -> clock.advance(ofHours(1)));
                         awaitInterrupt();
@@ -265,20 +253,25 @@ class QueueConsumerTest {
         }
 
         @Override
-        public Optional<Message> poll(Duration timeout) {
+        public Optional<Message> poll(Duration timeout) throws IOException {
             IO.println("polling as " + Tenant.current());
             Optional<Message> message = broker.poll(timeout);
-            message.ifPresent(taken -> IO.println("taken " + taken.id()));
+            message.ifPresent(taken -> IO.println("taken " + taken.body()));
             return message;
         }
 
         @Override
-        public void acknowledge(Message message) {
+        public void acknowledge(Message message) throws IOException {
             IO.println("acknowledging as " + Tenant.current());
             broker.acknowledge(message);
-            if (message.id() > TRIGGER || load == Load.IDLE) {
+            if (Long.parseLong(message.body()) > TRIGGER || load == Load.IDLE) {
                 acknowledged.countDown();
             }
+        }
+
+        @Override
+        public void deadLetter(Message message) throws IOException {
+            throw new IOException("the dead-letter queue is full");
         }
 
         @Override

@@ -1,0 +1,147 @@
+package dev.braid.examples.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.GetResponse;
+import com.rabbitmq.client.MessageProperties;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the consumer on a quorum queue of a real RabbitMQ 4. */
+class RabbitMqBrokerTest extends BrokerSpec {
+
+    private static final RabbitMqServer SERVER = new RabbitMqServer();
+
+    private final String queue = "orders-" + UUID.randomUUID();
+    private final List<Socket> sockets = new ArrayList<>();
+    private Channel admin;
+
+    @BeforeAll
+    static void startServer(@TempDir Path directory) throws Exception {
+        SERVER.start(directory);
+    }
+
+    @AfterAll
+    static void stopServer() {
+        SERVER.close();
+    }
+
+    @BeforeEach
+    void declareQueue() throws Exception {
+        admin = SERVER.factory().newConnection().createChannel();
+        admin.confirmSelect();
+        admin.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        admin.getConnection().close();
+    }
+
+    @Test
+    void a_message_survives_more_acknowledgment_timeouts_than_the_delivery_limit_allows() throws Exception {
+        admin.queueDelete(queue);
+        admin.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum", "x-consumer-timeout", 1)); // instead of 30 minutes
+        send(List.of(BAD));
+
+        for (int restart = 0; restart < 22; restart++) {
+            assertThat(waiting()).isPositive();
+            try (var consumer = new Running(BrokerSpec::fail, this::store)) {
+                assertThat(consumer.failure()).hasStackTraceContaining("timed out");
+            }
+        }
+
+        assertThat(remaining()).containsOnly(BAD);
+    }
+
+    @Test
+    void deleting_the_queue_stops_the_consumer() throws Exception {
+        try (var consumer = new Running(BrokerSpec::accept, this::store)) {
+            admin.queueDelete(queue);
+
+            assertThat(consumer.failure()).hasStackTraceContaining("cancelled the subscription");
+        }
+    }
+
+    @Test
+    void a_dead_letter_keeps_its_headers_and_bytes_but_neither_expires_nor_is_routed_again() throws Exception {
+        byte[] bytes = {(byte) 0xff, 0};
+        Map<String, Object> headers = Map.of("tenant", 7, "CC", List.of(queue));
+        admin.basicPublish("", queue, new AMQP.BasicProperties.Builder().headers(headers).expiration("86400000").build(), bytes);
+
+        try (var consumer = new Running(_ -> { throw new QueueConsumer.BadMessageException("not text"); }, this::store)) {
+            consumer.await(() -> consumer.settled.get() > 0);
+        }
+
+        GetResponse dead = admin.basicGet(queue + ".dead", true);
+        assertThat(dead.getBody()).isEqualTo(bytes);
+        assertThat(dead.getProps().getHeaders()).containsEntry("tenant", 7).doesNotContainKey("CC");
+        assertThat(dead.getProps().getExpiration()).isNull();
+        assertThat(remaining()).isEmpty();
+    }
+
+    @Override
+    QueueConsumer.Broker connect() throws Exception {
+        ConnectionFactory factory = SERVER.factory();
+        factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(sockets::add));
+        return new RabbitMqBroker(factory, queue);
+    }
+
+    @Override
+    void send(List<String> bodies) throws Exception {
+        for (String body : bodies) {
+            admin.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, body.getBytes(UTF_8));
+        }
+        admin.waitForConfirmsOrDie();
+    }
+
+    @Override
+    List<String> remaining() throws Exception {
+        return receive(queue, waiting());
+    }
+
+    @Override
+    List<String> deadLetters() throws Exception {
+        return receive(queue + ".dead", admin.messageCount(queue + ".dead"));
+    }
+
+    @Override
+    void breakDeadLetterQueue() throws IOException {
+        admin.queueDelete(queue + ".dead");
+    }
+
+    @Override
+    void disconnectConsumer() throws IOException {
+        sockets.getLast().close();
+    }
+
+    private long waiting() throws Exception {
+        while (admin.consumerCount(queue) > 0) {
+            Thread.sleep(10);
+        }
+        return admin.messageCount(queue);
+    }
+
+    private List<String> receive(String source, long count) throws IOException {
+        List<String> bodies = new ArrayList<>();
+        while (bodies.size() < count) {
+            bodies.add(new String(admin.basicGet(source, true).getBody(), UTF_8));
+        }
+        return bodies;
+    }
+}
