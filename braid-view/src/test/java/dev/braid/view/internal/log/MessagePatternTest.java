@@ -26,6 +26,15 @@ class MessagePatternTest {
             status 503 after 404 ms                                  | status 503 after … ms
             Cannot invoke "A.b()" because "a" is null                | Cannot invoke "A.b()" because "a" is null
             HTTP/1.1 404 Not Found                                   | … 404 Not Found
+            "disk is full"                                           | "disk is full"
+            'denied'                                                 | 'denied'
+            {"row 17 costs $1"}                                      | {"row … costs …"}
+            Error: "can't open a.csv"                                | Error: "can't open …"
+            HTTP 400: {"ok":false,"error":"busy","id":"a7"}          | HTTP 400: {"ok":false,"error":"busy","id":"…"}
+            {"status": 503, "took": 404}                             | {"status": 503, "took": …}
+            failed: {'error': 'gone'}                                | failed: {'error': 'gone'}
+            For input string: "abc"                                  | For input string: …
+            cat: 'My File': No such file                             | cat: …: No such file
             """)
     void the_variable_parts_of_a_message_are_masked(String message, String pattern) {
         assertThat(MessagePattern.of(message, "")).isEqualTo(pattern);
