@@ -3,7 +3,7 @@
  *
  * <h2 id="reading-a-report">Reading a report</h2>
  *
- * <p>The headline of a {@link dev.braid.view.Report} diagnoses the main problem: a hung task, the most common failure, retries, queueing
+ * <p>The headline of a {@link dev.braid.view.Report} diagnoses the main problem: a slow task, the most common failure, retries, queueing
  * for permits, a slow pipeline stage, head-of-line blocking or a killed program.
  *
  * <ul>
@@ -25,7 +25,7 @@
  * </ul>
  *
  * <p>Failures are grouped by type, message and root cause. Grouping ignores the task's name and any numbers, IDs, paths, addresses and
- * quoted text in the message, except for HTTP status codes.
+ * quoted text in the message, except for HTTP status codes. Quoted text does count if it is the message itself, or a part of JSON.
  *
  * <p>A task that was queued for at least 1 ms shows its longest wait, with the pool's state at the start of that wait: {@code 900 ms
  * waiting for database permits (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
@@ -57,9 +57,9 @@
  *     the element), {@code detail}</td></tr>
  * <tr><td>Task update</td><td>{@code run}, {@code now}, {@code total}, {@code left} (time remaining), {@code stage}, {@code elements},
  *     {@code failedElements}, {@code exhausted} (how many of the succeeded tasks so far exhausted their retries), {@code queues} (task
- *     counts by wait reason), {@code running}, {@code ended}, {@code blocks}, {@code times}, {@code failures}, {@code retries},
- *     {@code dropped} (the number of tasks dropped so far, which are also in {@code blocks}), {@code summary} (dashboard only; replaces the
- *     run's earlier task updates)</td></tr>
+ *     counts by wait reason), {@code running}, {@code retrying}, {@code ended}, {@code blocks}, {@code times}, {@code failures},
+ *     {@code retries}, {@code dropped} (the number of tasks dropped so far, which are also in {@code blocks}), {@code summary} (dashboard
+ *     only; replaces the run's earlier task updates)</td></tr>
  * <tr><td>Run finished</td><td>{@code run}, {@code end}, {@code stage}, {@code elements}, {@code failedElements}, {@code exhausted},
  *     {@code outcome} ({@code stopped} or {@code unknown} if a report's source says no more), {@code cause}, {@code succeeded},
  *     {@code failed}, {@code cancelled}, {@code notStarted}</td></tr>
@@ -75,11 +75,13 @@
  * <tr><td>{@code failedElements} entry</td><td>Stage, exception class, count so far, whether the elements exhausted their retries instead
  *     of failing</td></tr>
  * <tr><td>{@code running} entry</td><td>Index, lane, start, name, an object with {@code key}</td></tr>
+ * <tr><td>{@code retrying} entry</td><td>Index of a running task, number of attempts started, number of earlier {@code attempts} entries
+ *     that remain valid, the entries that follow them (up to the task's 100th attempt)</td></tr>
  * <tr><td>{@code ended} entry</td><td>Index, lane, start, duration, outcome (0 succeeded, 1 failed, 2 cancelled), name, an object with
  *     {@code cause}, {@code text}, {@code detail}, {@code command}, {@code exhausted}, {@code waited}, {@code queued}, {@code attempts},
  *     {@code member} and {@code key}</td></tr>
  * <tr><td>{@code queued}</td><td>Duration of the longest wait for permits or a rate limit, its reason</td></tr>
- * <tr><td>{@code attempts} entry</td><td>Start, duration, outcome, whether it was a hedge, cause, text</td></tr>
+ * <tr><td>{@code attempts} entry</td><td>Start, duration, outcome (3 while it is running), whether it was a hedge, cause, text</td></tr>
  * <tr><td>{@code blocks} entry</td><td>Lane, start, duration, numbers of succeeded, failed and cancelled tasks, sum of their
  *     durations</td></tr>
  * <tr><td>{@code times}</td><td>Alternating duration buckets and counts, for tasks in blocks. Bucket <i>b</i> starts at 2^(<i>b</i>/8)

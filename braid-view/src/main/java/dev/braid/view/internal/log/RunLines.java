@@ -49,6 +49,7 @@ final class RunLines {
     private final RecordedRun run;
     private final LongUnaryOperator micros;
     private final TaskEntries entries;
+    private final RetryEntries retries;
     private final PipelineEntries pipeline;
     private final FailureCauses causes;
     private final List<RecordedTask> begun = new ArrayList<>();
@@ -80,6 +81,7 @@ final class RunLines {
         var details = new DetailBudget();
         this.causes = new FailureCauses(details);
         this.entries = new TaskEntries(micros, causes, details);
+        this.retries = new RetryEntries(run, entries, task -> merger.isListed(task));
         this.pipeline = new PipelineEntries(run, details);
         this.lastWritten = run.start();
         this.total = run.run().tasks().orElse(0);
@@ -150,7 +152,8 @@ final class RunLines {
      */
     void writeIfDue(long now, long interval, long silence) {
         long since = now - lastWritten;
-        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty()) || !queues.equals(run.queues()) || pipeline.hasNews();
+        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty()) || !queues.equals(run.queues()) || pipeline.hasNews()
+                || retries.hasNews();
         if (since >= (hasNews ? Math.max(interval, merger.isMerging() ? LONG_RUN_INTERVAL : 0) : silence)) {
             writeTasks(now);
         }
@@ -186,6 +189,7 @@ final class RunLines {
         written.addAll(merger.take());
         merger = new TaskMerger(SINGLE_TASKS_AFTER_SUMMARY);
         total = 0;
+        retries.forgetWritten();
         run.running().forEach(begun::add);
         lines.replaceTasks(run.run().id(), lineOf(json -> {
             json.writeBooleanField("summary", true);
@@ -225,6 +229,7 @@ final class RunLines {
         merger.addListed(begun);
         entries.writeRunning(json, begun);
         begun.clear();
+        retries.write(json);
     }
 
     private void writeTimeLeft(JsonGenerator json, long now) throws IOException {

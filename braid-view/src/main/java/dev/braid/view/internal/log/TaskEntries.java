@@ -27,6 +27,9 @@ final class TaskEntries {
     /** The shortest prefix that is worth compressing. */
     private static final int MIN_SHARED = 6;
 
+    /** The outcome code of an attempt that is still running. */
+    private static final int RUNNING = 3;
+
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long MIN_WAIT_NANOS = 1_000_000;
 
@@ -131,7 +134,10 @@ final class TaskEntries {
             throws IOException {
         List<RecordedAttempt> attempts = task.attempts();
         long waited = task.waitedNanos() < MIN_WAIT_NANOS ? 0 : task.waitedNanos() / NANOS_PER_MICRO;
-        boolean hasMore = failure != null || cancellation != null || waited > 0 || attempts.size() > 1
+        // A single attempt tells nothing new, unless it failed and the task was cancelled before the retry.
+        boolean hasAttempts = attempts.size() > 1
+                || (task.end() == TaskEnd.CANCELLED && !attempts.isEmpty() && attempts.getFirst().end() == TaskEnd.FAILED);
+        boolean hasMore = failure != null || cancellation != null || waited > 0 || hasAttempts
                 || !task.member().isEmpty() || !task.key().isEmpty();
         writeName(json, task.name(), hasMore);
         if (!hasMore) {
@@ -152,8 +158,12 @@ final class TaskEntries {
             json.writeNumberField("waited", waited);
         }
         writeQueued(json, task.longestWait());
-        if (attempts.size() > 1) {
-            writeAttempts(json, task, attempts);
+        if (hasAttempts) {
+            json.writeArrayFieldStart("attempts");
+            for (RecordedAttempt attempt : attempts) {
+                writeAttempt(json, task, attempt);
+            }
+            json.writeEndArray();
         }
         writeIfAny(json, "member", task.member());
         writeIfAny(json, "key", task.key());
@@ -195,25 +205,26 @@ final class TaskEntries {
         }
     }
 
-    private void writeAttempts(JsonGenerator json, RecordedTask task, List<RecordedAttempt> attempts) throws IOException {
-        json.writeArrayFieldStart("attempts");
-        for (RecordedAttempt attempt : attempts) {
-            json.writeStartArray();
-            json.writeNumber(micros.applyAsLong(attempt.start()));
-            json.writeNumber(attempt.nanos() / NANOS_PER_MICRO);
-            writeEnd(json, attempt.end());
-            json.writeNumber(attempt.isHedge() ? 1 : 0);
-            Throwable thrown = attempt.failure();
-            if (thrown != null) {
-                Failure failure = causes.add(thrown, task.name());
-                json.writeNumber(failure.cause().number());
-                if (!failure.message().equals(failure.cause().message())) {
-                    json.writeString(failure.message());
-                }
+    void writeAttempt(JsonGenerator json, RecordedTask task, RecordedAttempt attempt) throws IOException {
+        json.writeStartArray();
+        json.writeNumber(micros.applyAsLong(attempt.start()));
+        json.writeNumber(attempt.nanos() / NANOS_PER_MICRO);
+        writeEnd(json, attempt.end());
+        json.writeNumber(attempt.isHedge() ? 1 : 0);
+        Throwable thrown = attempt.failure();
+        if (thrown != null) {
+            Failure failure = causes.add(thrown, task.name());
+            json.writeNumber(failure.cause().number());
+            if (!failure.message().equals(failure.cause().message())) {
+                json.writeString(failure.message());
             }
-            json.writeEndArray();
         }
         json.writeEndArray();
+    }
+
+    void writeRunningAttempt(JsonGenerator json, RecordedAttempt attempt) throws IOException {
+        long[] numbers = {micros.applyAsLong(attempt.start()), 0, RUNNING, attempt.isHedge() ? 1 : 0};
+        json.writeArray(numbers, 0, numbers.length);
     }
 
     void writeMerged(JsonGenerator json, MergedTasks merged) throws IOException {

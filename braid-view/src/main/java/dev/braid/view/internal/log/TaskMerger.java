@@ -51,6 +51,10 @@ final class TaskMerger {
         listed.addAll(running);
     }
 
+    boolean isListed(RecordedTask running) {
+        return listed.contains(running);
+    }
+
     /**
      * Returns true if the task should be listed individually. Otherwise, merges it into a block and returns false.
      *

@@ -4,33 +4,38 @@ import dev.braid.Observer.Attempt;
 import dev.braid.Observer.OfAttempt;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of a recorded task, which lies within the task's time span. The attempt's thread writes the fields before the task finishes,
- * and the recorder reads them afterward.
+ * One attempt of a recorded task, which lies within the task's time span. The attempt's thread writes the fields. While the task is running,
+ * the recorder reads only what {@link #hasBegun} and {@link #isSettled} have published.
  */
 public final class RecordedAttempt implements OfAttempt {
 
     /** Only this many attempts per task keep their exceptions, because exceptions are large and a task may be retried forever. */
-    private static final int MAX_FAILURES = 100;
+    static final int MAX_FAILURES = 100;
 
     private final RecordedTask task;
     private final boolean hedge;
-    private final boolean keepsFailure;
+    private final int number;
 
-    private boolean hasBegun;
+    /** Set by the attempt's thread after it has written {@link #start}. */
+    private volatile boolean hasBegun;
+
+    /** Null until the outcome is known. Written by the attempt's or the task's thread, after the finish time and the failure. */
+    private volatile @Nullable TaskEnd end;
+
     private boolean hasReturned;
     private long start;
     private long endTime;
-    private TaskEnd end = TaskEnd.CANCELLED;
     private @Nullable Throwable failure;
 
     /** @param number the zero-based index of this attempt */
     RecordedAttempt(RecordedTask task, Attempt attempt, int number) {
         this.task = task;
         this.hedge = attempt.hedge();
-        this.keepsFailure = number < MAX_FAILURES;
+        this.number = number;
     }
 
     @Override
@@ -46,8 +51,11 @@ public final class RecordedAttempt implements OfAttempt {
     /** Records the start time on the first call. Time spent waiting for permits or a rate limit comes before the start. */
     public void begin() {
         if (!hasBegun) {
-            hasBegun = true;
             start = task.begin();
+            hasBegun = true;
+            if (number > 0 && !hedge) {
+                task.retryBegan();
+            }
         }
     }
 
@@ -63,16 +71,27 @@ public final class RecordedAttempt implements OfAttempt {
     @Override
     public void ended(Outcome<?> outcome) {
         finish();
-        end = TaskEnd.of(outcome);
-        failure = end == TaskEnd.FAILED && keepsFailure ? TaskEnd.thrown(outcome) : null;
+        TaskEnd how = TaskEnd.of(outcome);
+        failure = how == TaskEnd.FAILED && number < MAX_FAILURES ? TaskEnd.thrown(outcome) : null;
+        end = how;
     }
 
     /** Marks a successful attempt as failed because the retry rule rejected its result. */
     void reject(@Nullable Object result) {
         if (end == TaskEnd.SUCCEEDED) {
+            failure = number < MAX_FAILURES ? new UnwantedResult(result) : null;
             end = TaskEnd.FAILED;
-            failure = keepsFailure ? new UnwantedResult(result) : null;
         }
+    }
+
+    boolean hasBegun() {
+        return hasBegun;
+    }
+
+    /** Returns whether this attempt of a running task has its final outcome. A success is not final, because it may yet be rejected. */
+    public boolean isSettled() {
+        TaskEnd how = end;
+        return how != null && how != TaskEnd.SUCCEEDED;
     }
 
     /** Returns whether this attempt is a hedge, started alongside a slow attempt. */
@@ -90,7 +109,7 @@ public final class RecordedAttempt implements OfAttempt {
     }
 
     public TaskEnd end() {
-        return end;
+        return Objects.requireNonNullElse(end, TaskEnd.CANCELLED);
     }
 
     /** Returns the attempt's exception, or null if it did not fail or was not among the task's first 100 attempts. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,6 +36,7 @@ public final class RecordedRun implements OfRun {
     private final LongAdder forked = new LongAdder();
     private final LongAdder retries = new LongAdder();
     private final Map<String, Integer> queues = new ConcurrentHashMap<>();
+    private final Set<RecordedTask> retrying = ConcurrentHashMap.newKeySet();
 
     /** Overrides the run's own task count if not null. Set before the first task starts. */
     private volatile @Nullable Supplier<TaskTotal> total;
@@ -240,7 +242,12 @@ public final class RecordedRun implements OfRun {
         this.total = total;
     }
 
-    /** Returns the number of retries so far. */
+    /** Returns the unfinished tasks for which a retry has been scheduled. The tasks add and remove themselves. */
+    public Set<RecordedTask> retrying() {
+        return retrying;
+    }
+
+    /** Returns the number of retries that have started. */
     public long retries() {
         return retries.sum();
     }

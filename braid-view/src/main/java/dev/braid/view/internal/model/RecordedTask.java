@@ -9,11 +9,12 @@ import dev.braid.RetriesExhaustedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The recorded state of a started task. The task's threads write the state, and the recorder reads it after the task has finished. Only the
- * values that are known from the start are read earlier.
+ * values that are known from the start, and the {@link RetryState}, are read earlier.
  *
  * <p>The task is timed on the recorder's clock, from the first call of its function to the last return. The duration that observers receive
  * is unsuitable, because it is measured from an earlier point and can include class loading.
@@ -58,6 +59,9 @@ public final class RecordedTask implements OfTask {
 
     /** The task's attempts, or null if the policy has neither retries nor hedges. Guarded by this. */
     private @Nullable List<RecordedAttempt> attempts;
+
+    /** How many retries have been scheduled, plus how many have started. Guarded by this. */
+    private int retryEvents;
 
     // These fields track the current wait and the longest finished wait. Only one attempt waits at a time, because a hedge starts only
     // after the first attempt has stopped waiting.
@@ -142,10 +146,17 @@ public final class RecordedTask implements OfTask {
     @Override
     public synchronized void retried(Outcome<?> attempt, Duration backOff) {
         hasReturned = false; // if the task is cancelled during the backoff, it needs a new finish time
-        run.countRetry();
         if (attempt instanceof Outcome.Success<?> success) {
             rejectLastAttempt(success.value());
         }
+        retryEvents++;
+        run.retrying().add(this);
+    }
+
+    /** Counts a retry. It counts only once it starts, because the task may be cancelled during the backoff. */
+    synchronized void retryBegan() {
+        retryEvents++;
+        run.countRetry();
     }
 
     private synchronized void rejectLastAttempt(@Nullable Object result) {
@@ -206,6 +217,9 @@ public final class RecordedTask implements OfTask {
                 finish();
             }
             setEnd(how, snapshot);
+            if (retryEvents > 0) {
+                run.retrying().remove(this);
+            }
         }
         run.addEnded(this);
     }
@@ -296,4 +310,24 @@ public final class RecordedTask implements OfTask {
     public synchronized List<RecordedAttempt> attempts() {
         return attempts == null ? List.of() : List.copyOf(attempts);
     }
+
+    /** Returns a number that changes whenever a retry is scheduled or starts. */
+    public synchronized int retryEvents() {
+        return retryEvents;
+    }
+
+    /** Returns the attempts that have started. Unlike {@link #attempts}, it may be called while the task is running. */
+    public synchronized RetryState retryState() {
+        List<RecordedAttempt> all = Objects.requireNonNullElse(attempts, List.of());
+        int count = all.isEmpty() || all.getLast().hasBegun() ? all.size() : all.size() - 1;
+        return new RetryState(count, all.stream().limit(RecordedAttempt.MAX_FAILURES).takeWhile(RecordedAttempt::hasBegun).toList());
+    }
+
+    /**
+     * The attempts of a running task.
+     *
+     * @param count how many attempts have started
+     * @param first the first of them; the list is bounded, because a task may be retried forever
+     */
+    public record RetryState(int count, List<RecordedAttempt> first) {}
 }

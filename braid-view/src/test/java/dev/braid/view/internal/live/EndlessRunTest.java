@@ -98,6 +98,20 @@ class EndlessRunTest {
     }
 
     @Test
+    void a_summary_repeats_the_failed_attempts_of_a_running_task() throws Exception {
+        var dashboard = new Dashboard(CAP);
+        RecordedTask task = dashboard.run.taskStarted(new Task(dashboard.run.run(), HUNG + 1), "");
+        task.attemptStarted(new Attempt(1, false)).ended(FAILURE);
+        task.retried(FAILURE, ofDays(1));
+
+        while (LogTotals.of(dashboard.lines()).summaries() == 0) {
+            dashboard.runTasks(300);
+        }
+
+        assertThat(dashboard.lines()).anyMatch(line -> line.contains("\"retrying\":[[" + (HUNG + 1) + ",1,0,[[0,0,1,0,"));
+    }
+
+    @Test
     void P8_the_store_stays_within_its_cap_and_a_new_browser_gets_the_right_totals() throws Exception {
         var dashboard = new Dashboard(CAP);
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.Observer.Attempt;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
@@ -201,6 +202,27 @@ class RunLogTest {
                 .contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
         assertThat(linesOf("ended").getFirst())
                 .contains("[0,0,0,2030000,0,\"a\",{\"attempts\":[[0,10000,1,0,1],[1010000,10000,1,0,1,\"down at 1020\"],[2020000,10000,0,0]]}]");
+    }
+
+    @Test
+    void each_attempt_of_a_running_task_is_logged_once_it_has_failed_and_a_retry_counts_once_it_has_started() {
+        var now = new AtomicLong();
+        Recorder recorder = recorder(now::get);
+        RecordedRun run = recorder.observe(new Run(1, "poll", OptionalInt.empty(), OptionalLong.empty()));
+        RecordedTask task = run.taskStarted(new Task(run.run(), 7), "");
+        var failure = new Outcome.Failure<>(new IOException("down"), 1);
+
+        for (int number = 1; number <= 102; number++) {
+            task.attemptStarted(new Attempt(number, false)).ended(failure);
+            task.retried(failure, ofSeconds(1));
+            now.addAndGet(ofSeconds(1).toNanos());
+            recorder.update();
+        }
+
+        assertThat(run.retries()).isEqualTo(101);
+        assertThat(linesOf("retrying")).hasSize(102);
+        assertThat(linesOf("retrying").get(1)).contains("\"retrying\":[[7,2,1,[[1000000,0,1,0,1]]]]");
+        assertThat(linesOf("retrying").getLast()).as("later attempts are only counted").contains("\"retrying\":[[7,102,100,[]]]");
     }
 
     @Test
