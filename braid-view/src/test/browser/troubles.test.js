@@ -12,7 +12,7 @@ const isInSight = (page, selector) => page.locator(selector).first().evaluate(fo
 });
 
 const HEADLINES = {
-  hung: /^customer-57 hung in Context\.sleep at BrowserTest\.java:\d+: it had been running for [\d.]+\ss when the deadline passed$/,
+  hung: /^customer-57 was slow: it had been running for [\d.]+\ss when the deadline passed, in Context\.sleep at BrowserTest\.java:\d+$/,
   causes: /^40 of 41 failures: row … of … has no key$/,
   stage: /^Stage resize is the bottleneck/,
   stalled: /^Stage fetch is blocked on its window 8\d% of the time.* withWindow, or use parallelUnordered/,
@@ -130,6 +130,62 @@ test('a queued task shows the name of its permit pool as plain text', async () =
   await awaitText(page, '#task dl', reason);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   assert.deepEqual(page.errors, []);
+});
+
+test('messages that consist of quoted text get a group each', async () => {
+  const page = await report('quoted');
+  await awaitText(page, '#failures', 'denied');
+  const groups = await page.locator('#failures summary').allInnerTexts();
+  assert.deepEqual(groups.map(text => text.split('\n', 2).join(' ')).sort(),
+    ['2 "denied"', '2 "disk is full"', '2 {"error":"busy"}', '2 {"error":"gone"}']);
+});
+
+test('a search finds and highlights accents, whether they are composed or decomposed', async () => {
+  const page = await report('accents');
+  await awaitText(page, '#tasks output', 'of 3');
+  for (const [text, name] of [['CAF\u00c9', 'cafe\u0301'], ['the\u0301', 'th\u00e9'], ['cr\u00e8me', 'tea']]) {
+    await page.fill('#search', text);
+    assert.deepEqual(await page.locator('#tasks-table a').allTextContents(), [name]);
+  }
+  await page.click('#tasks-table a');
+  assert.equal(await page.textContent('#task mark'), 'cre\u0300me');
+});
+
+test('names, messages and commands keep their runs of spaces', async () => {
+  const page = await report('spaces');
+  await page.click('#tasks-table a:text("b")');
+  const expected = {
+    '#title': ['my   run'], '#headline': ['a   b', 'no   such'], '#failures': ['a   b', 'no   such', 'load   it'], '#slowest': ['a   b'],
+    '#tasks-table': ['a   b', 'no   such'], '#task-name': ['a   b'], '#task > p': ['no   such'], '#task code': ['load   it'],
+  };
+  for (const [selector, texts] of Object.entries(expected)) {
+    for (const text of texts) assert.ok((await page.innerText(selector)).includes(text), `${selector} shows "${text}"`);
+  }
+  assert.match(await page.title(), /my\s{3}run/);
+});
+
+test('a search for an input that never started says that such inputs are not listed', async () => {
+  const page = await report('stopped');
+  await page.fill('#search', 'third');
+  const statement = '2 tasks never started, and such inputs are not listed.';
+  assert.deepEqual(await page.locator('#found, #search-unlisted, #tasks-unlisted').allInnerTexts(), ['0 found', statement, statement]);
+});
+
+test('tasks that were cancelled before a retry are not called slow, and only retries that started are counted', async () => {
+  const page = await report('backoff');
+  await awaitText(page, '#summary', '5 cancelled');
+  await awaitText(page, '#tasks output', 'of 5');
+  assert.deepEqual(await page.locator('#states button').allInnerTexts(), ['3 retried', '5 cancelled']);
+  assert.deepEqual(await page.locator('#reasons li').allInnerTexts(),
+    ['2 of 3 retried tasks: busy', '4 tasks were waiting for a retry, for example after: busy']);
+  const rows = await page.locator('#tasks-table tbody tr').allInnerTexts();
+  assert.deepEqual(rows.map(row => row.replace(/\t[^\t]*s\t[^\t]*s\t/, '\t')).sort(), [
+    'busy-a\tcancelled\t3\tearlier attempt: busy',
+    'busy-b\tcancelled\t3\tearlier attempt: busy',
+    'denied-d\tcancelled\t1\tearlier attempt: denied',
+    'locked-c\tcancelled\t2\tearlier attempt: locked',
+    'stop\tcancelled\t1\t',
+  ]);
 });
 
 /** Opens a `braid run` report, or a comparison if `commands` has two elements. Each element holds one run's command fields. */

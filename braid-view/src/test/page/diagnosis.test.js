@@ -25,12 +25,12 @@ const DEADLINE = { end: { outcome: 'deadline' } };
 const STACK = ['java.net.SocketException: Closed by interrupt', 'java.base/sun.nio.ch.NioSocketImpl.read(NioSocketImpl.java:1)',
   'java.base/java.net.Socket$SocketInputStream.read(Socket.java:2)', 'shop.Db.ask(Db.java:9)', 'shop.Main.run(Main.java:3)'].join('\n\tat ');
 
-test('the diagnosis identifies a task that hung until the deadline and shows where it was blocked', () => {
+test('the diagnosis identifies a slow task that ran until the deadline and shows where it was blocked', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [...quick(20), ['slow', 90], ['stuck', 5000, 2, { detail: STACK }]], DEADLINE)),
-    ['stuck hung in Socket$SocketInputStream.read at Db.java:9: it had been running for 5 s when the deadline passed']);
+    ['stuck was slow: it had been running for 5 s when the deadline passed, in Socket$SocketInputStream.read at Db.java:9']);
 });
 
-test('if no task hung, the diagnosis of a timeout mentions the slowest cancelled task', () => {
+test('if no task was slow, the diagnosis of a timeout mentions the slowest cancelled task', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [['a', 900], ['b', 1000, 2], ['c', 100, 2]], DEADLINE)),
     ['The deadline passed after 1 s, with 1 of 3 tasks done; b had been running for 1 s']);
 });
@@ -40,7 +40,7 @@ test('the failure that stopped a run is reported before the cancelled tasks', ()
   assert.equal(saidOfFirst(lines)[0], 'bad failed: disk full');
 });
 
-test('a task that lost a race is not reported as hung', () => {
+test('a task that lost a race is not reported as slow', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [['a', 10], ['b', 900, 2]], { end: { outcome: 'satisfied' } })), ['1 task succeeded and none failed']);
 });
 
@@ -50,7 +50,7 @@ test('an unfinished run is reported as killed unless its log is still being writ
   assert.equal(said(log)[0], 'The program was probably killed: this report ends after 4 s, while 2 tasks were running');
   log.isAlive = true;
   assert.equal(stateOf(log.first, log.isAlive).word, 'Running');
-  assert.deepEqual(said(log), ['old may be hung: it has been running for 3 s']);
+  assert.deepEqual(said(log), ['old is slow: it has been running for 3 s']);
   assert.equal(summary(log), '9 tasks, 4 s so far: 5 succeeded, 2 running, 2 waiting; half took less than 10 ms');
 });
 
@@ -138,7 +138,7 @@ test('the maximum duration is that of the slowest task, even if it was cancelled
   };
   assert.equal(maxOf(runOf(1, [['a', 22], ['b', 3600, 2]])), '3.6 s (cancelled)');
   assert.equal(maxOf(runOf(1, [['b', 3600, 2]])), '3.6 s (cancelled)');
-  assert.equal(maxOf(runOf(1, [['a', 22]], { end: null }), { run: 1, now: 3.6e6, running: [[1, 1, 0, 'b']] }), '3.6 s (running)');
+  assert.equal(maxOf(runOf(1, [['a', 22]], { end: null }), { run: 1, now: 3.6e6, running: [[1, 1, 0, 'b']] }), '3.6 s (unfinished)');
   assert.equal(maxOf(runOf(1, [['a', 22], ['b', 5, 2]])), '22 ms');
 });
 
@@ -169,9 +169,9 @@ test('a pipeline failure is reported instead of the stage cancellations that it 
   assert.match(summary(log), /^1 task in/);
 });
 
-test('a hang in a nested run is blamed on the inner task rather than its parent', () => {
+test('a delay in a nested run is blamed on the inner task rather than its parent', () => {
   const lines = [runOf(1, [['outer', 5000, 2], ...quick(9)], DEADLINE), runOf(2, [['inner', 4900, 2]], { in: [1, 0], ...DEADLINE })];
-  assert.match(saidOfFirst(...lines)[0], /^inner hung/);
+  assert.match(saidOfFirst(...lines)[0], /^inner was slow/);
 });
 
 test('the outer message is kept if the root cause has no message', () => {

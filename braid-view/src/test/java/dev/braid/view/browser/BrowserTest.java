@@ -15,6 +15,7 @@ import dev.braid.Observer;
 import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.VirtualTime;
 import dev.braid.view.EmbeddedPage;
@@ -37,12 +38,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -97,6 +101,32 @@ class BrowserTest {
         }
     }
 
+    @Test
+    void the_dashboard_shows_failed_attempts_while_their_tasks_are_running() {
+        var steps = new Semaphore(0);
+        var failures = new AtomicInteger();
+        Retry retry = Retry.times(9)
+                .delayFrom(IOException.class, e -> Optional.of("busy 1".equals(e.getMessage()) ? ofMillis(1) : ofDays(1)));
+        try (LivePage page = LivePage.open()) {
+            Consumer<String> onLine = line -> steps.release(line.equals("step") ? 1 : 0);
+            cancelInBrowser("retries.test.js", page.address().toString(), onLine, () ->
+                    CRAWL.withRetry(retry).withObserver(page).outcomes(List.of("once", "twice"), name -> {
+                        if (name.equals("once")) {
+                            throw new IOException("denied");
+                        }
+                        steps.acquire();
+                        throw new IOException("busy " + failures.incrementAndGet());
+                    }));
+        }
+    }
+
+    @Test
+    void every_kind_of_live_page_notices_that_its_program_has_died() throws Exception {
+        List<String> command = ChildJvm.shortLived().command(EndlessProgram.class).command();
+
+        NodeTests.runInBrowser("lost.test.js", Map.of("PROGRAM", String.join("\n", command), "REPORTS", directory.toString()), line -> {});
+    }
+
     /** Executes {@code run} until the browser test cancels it from the dashboard. Fails if the browser test fails. */
     private static void cancelInBrowser(String test, String address, Consumer<String> onLine, TaskRunnable<?> run) {
         CancellableContext context = Context.current().withCancel();
@@ -119,6 +149,17 @@ class BrowserTest {
     @Test
     void an_application_can_serve_the_dashboard_from_its_own_server() throws Exception {
         var page = new EmbeddedPage();
+        HttpServer application = serve(page);
+        try {
+            cancelInBrowser("polled.test.js", addressOf(application), line -> {}, () ->
+                    CRAWL.withObserver(page).forEach(List.of("slow"), _ -> new CountDownLatch(1).await()));
+        } finally {
+            application.stop(0);
+        }
+    }
+
+    /** Starts an application's web server, which serves the dashboard. */
+    private static HttpServer serve(EmbeddedPage page) throws IOException {
         HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/runs", exchange -> {
             String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
@@ -137,12 +178,23 @@ class BrowserTest {
             exchange.close();
         });
         application.start();
-        try {
-            String address = "http://127.0.0.1:" + application.getAddress().getPort() + "/runs";
-            cancelInBrowser("polled.test.js", address, line -> {}, () ->
-                    CRAWL.withObserver(page).forEach(List.of("slow"), _ -> new CountDownLatch(1).await()));
-        } finally {
-            application.stop(0);
+        return application;
+    }
+
+    private static String addressOf(HttpServer application) {
+        return "http://127.0.0.1:" + application.getAddress().getPort() + "/runs";
+    }
+
+    /** Shows one task that never finishes in both dashboards, whose addresses it prints, and in the report that its argument names. */
+    static final class EndlessProgram {
+
+        public static void main(String[] args) throws Exception {
+            var embedded = new EmbeddedPage();
+            try (LivePage served = LivePage.open()) {
+                System.out.println(served.address() + " " + addressOf(serve(embedded)));
+                FanOut.limit(1).withObserver(served).withObserver(embedded).withObserver(Report.toFile(Path.of(args[0])))
+                        .forEach(List.of("endless"), _ -> new CountDownLatch(1).await());
+            }
         }
     }
 
@@ -200,6 +252,8 @@ class BrowserTest {
         record("queued", policy -> assertThatThrownBy(() -> policy.withPermits(Permits.of(1).withName("</script><b>database</b>"))
                 .withTimeout(ofSeconds(1))
                 .forEach(names("query-%d", 4), query -> work(query, 900))));
+        recordExactText();
+        recordStoppedRuns();
         recordComparison();
         reportWriter("empty");
 
@@ -217,6 +271,34 @@ class BrowserTest {
                 .dropFailed(_ -> {})
                 .under(policy.withName("import"))
                 .count();
+    }
+
+    private void recordExactText() throws Exception {
+        List<String> messages = List.of("\"disk is full\"", "\"denied\"", "{\"error\":\"busy\"}", "{\"error\":\"gone\"}");
+        record("quoted", policy -> policy.outcomes(
+                names("%d", 8), number -> failIf(true, new IOException(messages.get(Integer.parseInt(number) % 4)))));
+        record("accents", policy -> policy.outcomes(List.of("cafe\u0301", "th\u00e9", "tea"),
+                name -> failIf(name.equals("tea"), new IOException("no cre\u0300me"))));
+        record("spaces", policy -> policy.withName("my   run").outcomes(List.of("a   b", "c"),
+                name -> failIf(!work(name, 10).equals("c"), new FakeProcessFailure("no   such", "load   it"))));
+    }
+
+    private void recordStoppedRuns() throws Exception {
+        record("stopped", policy -> assertThatThrownBy(() -> policy.withLimit(1)
+                .forEach(List.of("first", "second", "third"), _ -> failIf(true, new IOException("down")))));
+        // The tasks fail at once. When the last one cancels the run, the others have had 3, 3, 2 and 1 attempts.
+        Map<String, Duration> backoffs = Map.of("busy", ofSeconds(4), "locked", ofSeconds(6), "denied", ofSeconds(60));
+        Retry retry = Retry.times(9).jitter(0).delayFrom(IOException.class, e -> Optional.ofNullable(backoffs.get(e.getMessage())));
+        record("backoff", policy -> {
+            CancellableContext context = Context.current().withCancel();
+            assertThatThrownBy(() -> context.run(() -> policy.withLimit(5).withRetry(retry)
+                    .forEach(List.of("busy-a", "busy-b", "locked-c", "denied-d", "stop"), name -> {
+                        failIf(name.contains("-"), new IOException(name.replaceFirst("-.*", "")));
+                        work(name, 10_000);
+                        context.cancel(new CancelledException("stopped"));
+                        work(name, 1);
+                    }))).isInstanceOf(CancelledException.class);
+        });
     }
 
     private void recordComparison() throws Exception {

@@ -84,13 +84,14 @@ function failuresWithin(outer) {
   return found;
 }
 
-/** Groups retried tasks by the failures that caused their retries. */
+/** Groups the tasks that were retried, or await a retry, by the failures that caused their retries. */
 export function retryGroups(runs) {
   const groups = new CauseGroups();
   for (const run of runs) {
     for (const row of run.more.keys()) {
-      if (!run.isRetried(row)) continue;
-      for (const { cause, message } of run.attemptsOf(row).slice(0, -1)) {
+      const awaitsRetry = run.awaitsRetry(row);
+      if (!awaitsRetry && !run.isRetried(row)) continue;
+      for (const { cause, message } of run.attemptsOf(row).slice(0, awaitsRetry ? undefined : -1)) {
         if (cause) groups.add(cause, message, run, row);
       }
     }
@@ -128,7 +129,7 @@ function variableParts(fixed, message) {
 export function titleOf(kind = '', text = '') {
   const oneLine = part => part.trim().replace(/\s*\n\s*/g, ' ').replace(/^…: /, '');
   const at = text.lastIndexOf(CAUSED_BY);
-  if (at < 0) return text ? { title: oneLine(text), context: kind } : { title: kind || 'unknown cause', context: '' };
+  if (at < 0) return text && text !== VARIABLE ? { title: oneLine(text), context: kind } : { title: kind || 'unknown cause', context: '' };
   const outer = oneLine(text.slice(0, at)), root = oneLine(text.slice(at + CAUSED_BY.length));
   const hasMessage = root.includes(': ');
   return hasMessage || !outer ? { title: root, context: [kind, outer].filter(Boolean).join(': ') } : { title: `${outer} (${root})`, context: kind };

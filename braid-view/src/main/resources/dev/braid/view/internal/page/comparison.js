@@ -21,8 +21,8 @@ export function showComparison(oldLog, newLog) {
     return [taskLink(after, 'failing'), element('small', {}, middle(titleOf(kind, message).title, 120))];
   });
   showList('slower', changes.slower, ({ before, after }) => {
-    const { duration: took, outcome } = taskOf(after);
-    const text = `${duration(taskOf(before).duration)} → ${duration(took)}${outcome === 'succeeded' ? '' : `, ${outcome}`}`;
+    const { duration: took, outcome, outcomeText } = taskOf(after);
+    const text = `${duration(taskOf(before).duration)} → ${duration(took)}${outcome === 'succeeded' ? '' : `, ${outcomeText}`}`;
     return [taskLink(after, 'slower'), element('small', {}, text)];
   });
   showList('gone', changes.gone, ({ before }) => middle(taskOf(before).name, 60), changes.isPartial ? 'Unknown.' : 'None.');

@@ -1,45 +1,59 @@
 // Connects the live dashboard to its server, using either server-sent events or polling.
 
+import { SILENCE } from './log.js';
+
 const { live, headers } = document.documentElement.dataset;
 const isPolled = live === 'polled';
 
 export const isLive = live !== undefined;
 
-/** Feeds incoming data into `log`. Calls `onConnection` with true or false to report whether the server is reachable. */
+/** Feeds incoming data into `log`. Calls `onConnection` with 'open' or 'lost', and finally with 'restarted' if another program answers. */
 export function connect(log, onData, onConnection) {
-  if (isPolled) poll(log, onData, onConnection);
-  else receive(log, onData, onConnection);
+  let watchdog = 0;
+  // A connection stays open if its program is frozen, or if the machine behind a tunnel is gone.
+  function onHeard() {
+    clearTimeout(watchdog);
+    watchdog = setTimeout(() => log.hasUnfinishedRuns && !log.silence && onConnection('lost'), SILENCE);
+    onData();
+    onConnection('open');
+  }
+  if (isPolled) poll(log, onHeard, onConnection);
+  else receive(log, onHeard, onConnection);
 }
 
-function receive(log, onData, onConnection) {
+function receive(log, onHeard, onConnection) {
   const events = new EventSource(`events${location.search}`);
   events.addEventListener('message', event => {
     log.read(event.data);
-    onData();
+    onHeard();
   });
-  events.addEventListener('open', () => onConnection(true));
-  events.addEventListener('error', () => onConnection(false));
+  events.addEventListener('open', onHeard);
+  events.addEventListener('error', () => onConnection('lost'));
 }
 
 /** Polls for new lines several times per second. Used when the dashboard is embedded in an application that cannot push events. */
-async function poll(log, onData, onConnection) {
+async function poll(log, onHeard, onConnection) {
   let next = 0;
   while (true) {
     const before = next;
     try {
-      const response = await fetch(`${location.pathname}/lines?after=${next}`);
-      if (!response.ok) throw new Error(response.statusText);
-      const text = await response.text();
-      next = JSON.parse(text.trimEnd().split('\n').at(-1)).next;
-      log.readAll(text);
-      onConnection(true);
+      // A restarted application answers at the same address, but with another log.
+      if (log.silence && next && JSON.parse((await linesAfter(0))[0]).at !== log.at) return onConnection('restarted');
+      const received = await linesAfter(next);
+      next = JSON.parse(received.at(-1)).next;
+      for (const line of received) log.read(line);
+      if (next !== before || log.silence) onHeard();
     } catch {
-      onConnection(false);
+      onConnection('lost');
     }
-    const hasMore = next !== before;
-    if (hasMore) onData();
-    await new Promise(resolve => setTimeout(resolve, hasMore ? 50 : 500));
+    await new Promise(resolve => setTimeout(resolve, next === before ? 500 : 50));
   }
+}
+
+async function linesAfter(last) {
+  const response = await fetch(`${location.pathname}/lines?after=${last}`);
+  if (!response.ok) throw new Error(response.statusText);
+  return (await response.text()).trimEnd().split('\n');
 }
 
 /** Asks the server to cancel a run, and returns whether the request succeeded. */

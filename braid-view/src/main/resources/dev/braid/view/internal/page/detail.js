@@ -7,13 +7,13 @@ import { causesFirst } from './stack.js';
 export function detailOf(text, key, pattern) {
   if (!text) return [];
   const causes = causesFirst(text);
-  if (!causes) return lines(text, pattern);
+  if (!causes) return lines(text, `text${key}`, pattern);
   const isFound = Boolean(pattern?.test(text));
   return [
-    lines(causes, pattern),
+    lines(causes, `causes${key}`, pattern),
     element('details', { class: 'whole', 'data-key': `whole${isFound}${key}`, open: isFound ? '' : undefined },
-      element('summary', {}, 'Full text'),
-      lines(text, pattern)),
+      element('summary', { 'data-key': `full${key}` }, 'Full text'),
+      lines(text, `text${key}`, pattern)),
   ];
 }
 
@@ -21,7 +21,7 @@ export function commandOf(command, key, label) {
   return command && element('p', { class: 'command' },
     label ? element('small', {}, label) : undefined,
     // Invisible characters are displayed as symbols, so keep the exact command for the Copy button.
-    element('code', { tabindex: 0, 'data-exact': encodeURIComponent(JSON.stringify(command)) }, command),
+    element('code', { tabindex: 0, 'data-key': `code${key}`, 'data-exact': encodeURIComponent(JSON.stringify(command)) }, command),
     element('button', { 'data-key': `copy${key}`, 'aria-label': 'Copy command' }, 'Copy'));
 }
 

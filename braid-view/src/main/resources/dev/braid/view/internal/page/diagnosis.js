@@ -16,20 +16,30 @@ const STOPPED = { deadline: 'when the deadline passed', interrupted: 'when the r
 
 /** Returns at least one sentence that describes the analysis, most important first. */
 export function diagnose(analysis) {
-  const failures = describeFailures(analysis), hung = describeHung(analysis);
+  const failures = describeFailures(analysis), slow = describeSlow(analysis);
   const isStoppedByFailure = analysis.scope.some(run => run.ended?.outcome === 'failed');
   const troubles = [
-    describeCutOff(analysis),
-    ...isStoppedByFailure ? [...failures, hung] : [hung ?? describeStop(analysis), ...failures],
+    describeSilence(analysis) ?? describeCutOff(analysis),
+    ...isStoppedByFailure ? [...failures, slow] : [slow ?? describeStop(analysis), ...failures],
     ...describeQueues(analysis),
     describeStarved(analysis),
     describeEarlyEnd(analysis),
     describeBottleneck(analysis),
     describeRetries(analysis),
+    describeAwaitedRetries(analysis),
     describeSlowGroup(analysis),
     describeDropped(analysis),
   ].filter(Boolean);
   return troubles.length ? troubles : [describeHealthy(analysis)];
+}
+
+function describeSilence({ log, scope, counted }) {
+  if (!log.silence || scope.every(run => run.ended)) return undefined;
+  const { running, length } = totalsOf(counted);
+  const when = `after ${duration(length)}${running ? `, while ${plural(running, 'task was', 'tasks were')} running` : ''}`;
+  return [log.silence === 'lost'
+    ? `The connection to the program was lost ${when}; it may have exited or been killed`
+    : `This page shows the run ${when}; reload it to see what has happened since`];
 }
 
 function describeCutOff({ log, counted }) {
@@ -41,23 +51,28 @@ function describeCutOff({ log, counted }) {
   return [running ? `${text}, while ${plural(running, 'task')} were running` : text];
 }
 
-/** Describes hung tasks. A running or cancelled task counts as hung if it has run several times longer than the 99th percentile. */
-function describeHung({ log, longest, usual }) {
-  const hangs = ({ outcome, duration: took, run }) => took > 3 * (usual.p99 ?? Infinity)
+/**
+ * Describes running or cancelled tasks that have run several times longer than the 99th percentile. They are never called hung, because the
+ * log cannot show whether a task would have finished.
+ */
+function describeSlow({ log, longest, usual }) {
+  const isSlow = ({ outcome, duration: took, run }) => took > 3 * (usual.p99 ?? Infinity)
     && (outcome === 'running' ? took >= 2e6 : outcome === 'cancelled' && took >= 50_000 && run.ended?.outcome !== 'satisfied');
-  const [outer, ...others] = longest.filter(task => hangs(task) && !isStarved(task));
+  const [outer, ...others] = longest.filter(task => isSlow(task) && !isWaiting(task));
   if (!outer) return undefined;
   const task = innermost(outer);
   const took = duration(task.duration), where = whereOf(task.detail);
   const when = task.run.ended ? STOPPED[task.run.ended.outcome] ?? 'when the run was stopped' : 'at the end of the report';
   const text = log.isAlive && task.outcome === 'running'
-    ? ` may be hung: it has been running for ${took}`
-    : ` hung${where && ` ${where}`}: it had been running for ${took} ${when}`;
+    ? ` is slow: it has been running for ${took}`
+    : ` was slow: it had been running for ${took} ${when}${where && `, ${where}`}`;
   const more = others.length ? `, along with ${others.length + 1 === longest.length ? 'at least ' : ''}${plural(others.length, 'other task')}` : '';
   return [{ task }, `${text}${more}`];
 }
 
-/** Finds the task that is really hung. If `task` mostly waited for a nested run, the search continues with that run's slowest task. */
+const isWaiting = task => isStarved(task) || task.run.awaitsRetry(task.row);
+
+/** Finds the task that is really slow. If `task` mostly waited for a nested run, the search continues with that run's slowest task. */
 function innermost(task) {
   const [inner] = slowest(task.run.runsWithin(task.row), 1, OUTCOMES.indexOf(task.outcome));
   return inner?.duration > task.duration / 2 ? innermost(inner) : task;
@@ -72,7 +87,7 @@ function describeEarlyEnd({ log, scope }) {
 }
 
 /**
- * Describes runs that were stopped without a hung task. Cancellation is reported only for the selected run or the sole top-level run,
+ * Describes runs that were stopped without a slow task. Cancellation is reported only for the selected run or the sole top-level run,
  * because other runs are often cancelled when they are no longer needed.
  */
 function describeStop({ scope, counted, run, log }) {
@@ -88,7 +103,7 @@ function describeStop({ scope, counted, run, log }) {
     : `The deadline passed for ${plural(late.length, 'run')}`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
   // A pipeline's own task is not worth mentioning, because it only waits for the stages.
-  if (!task || task.run.elements || isStarved(task)) return [text];
+  if (!task || task.run.elements || isWaiting(task)) return [text];
   return [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`];
 }
 
@@ -142,14 +157,28 @@ function describeCulprit(tasks, groups) {
   return [`, ${count === tasks.length ? 'all' : number(count)} of them ${group.kind === 'key' ? 'with key' : 'on'} `, { group }];
 }
 
-function describeRetries({ retries: [first], groups, scope }) {
-  if (!first) return undefined;
-  const { kind, text, tasks, count } = first;
-  const why = middle(titleOf(kind, text).title, MAX_MESSAGE_LENGTH);
-  if (scope.some(run => run.mergedRetries[0])) {  // retry causes are known only for individually listed tasks
-    return [`${plural(attemptCounts(scope).retried, 'task was', 'tasks were')} retried, for example after: ${why}`];
-  }
-  return [`${plural(count, 'task was', 'tasks were')} retried`, ...describeCulprit(tasks, groups), `: ${why}`];
+function describeRetries({ retries, groups, scope }) {
+  const { tasks, why } = mainCauseOf(retries, ({ run, row }) => run.isRetried(row)), { retried } = attemptCounts(scope);
+  if (!tasks) return undefined;
+  const all = `${plural(retried, 'task was', 'tasks were')} retried`;
+  // Retry causes are known only for individually listed tasks.
+  if (scope.some(run => run.mergedRetries[0])) return [`${all}, for example after: ${why}`];
+  const subject = tasks.length < retried ? `${number(tasks.length)} of ${number(retried)} retried tasks` : all;
+  return [subject, ...describeCulprit(tasks, groups), `: ${why}`];
+}
+
+function describeAwaitedRetries({ log, retries, scope }) {
+  const { tasks, why } = mainCauseOf(retries, ({ run, row }) => run.awaitsRetry(row));
+  if (!tasks) return undefined;
+  const awaiting = sum(scope.map(run => [...run.more.keys()].filter(row => run.awaitsRetry(row)).length));
+  const verbs = log.isAlive && tasks.some(({ run }) => !run.ended) ? ['task is', 'tasks are'] : ['task was', 'tasks were'];
+  return [`${plural(awaiting, ...verbs)} waiting for a retry${tasks.length < awaiting ? ', for example after' : ''}: ${why}`];
+}
+
+/** Returns { tasks, why } for the cause that has the most tasks that pass `test`, or an empty object if no task does. */
+function mainCauseOf(causes, test) {
+  const [main] = causes.map(cause => ({ ...cause, tasks: cause.tasks.filter(test) })).sort((a, b) => b.tasks.length - a.tasks.length);
+  return main?.tasks.length ? { tasks: main.tasks, why: middle(titleOf(main.kind, main.text).title, MAX_MESSAGE_LENGTH) } : {};
 }
 
 function describeBottleneck({ pipelines: [stages] }) {

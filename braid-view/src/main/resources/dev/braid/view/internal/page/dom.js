@@ -4,7 +4,7 @@ import { middle, visible, visibleLines } from './text.js';
 import { formatAddress } from './address.js';
 
 export const byId = id => document.getElementById(id);
-export const withKey = key => document.querySelector(`[data-key="${CSS.escape(key)}"]`);
+export const withKey = (key, root = document) => root.querySelector(`[data-key="${CSS.escape(key)}"]`);
 
 /** Creates an element. Undefined attributes and children are skipped, and arrays of children are flattened. */
 export function element(tag, attributes, ...children) {
@@ -37,19 +37,27 @@ export function keepingSelection(change) {
 
 /**
  * Updates an element's content, replacing only the nodes that changed, so that the live dashboard's frequent refreshes do not disturb
- * scrolling. Focus and the open state of details elements are preserved by matching their data-key attributes.
+ * scrolling. Focus and the open state of details elements are preserved by matching their data-key attributes. If the focused element is
+ * gone, `parent` takes the focus, so that the user keeps their place in the tab order.
  */
 export function fill(parent, ...children) {
   if (keptRange?.intersectsNode(parent)) return parent;
-  const { activeElement } = document;
-  const focused = parent.contains(activeElement) ? activeElement.dataset.key : undefined;
+  const focused = document.activeElement;
+  parent.classList.add('filled');
   const next = parent.cloneNode();
   append(next, children);
   const wasOpen = new Map([...parent.querySelectorAll('details')].map(details => [details.dataset.key, details.open]));
   for (const details of next.querySelectorAll('details')) details.open = wasOpen.get(details.dataset.key) ?? details.open;
   replaceDifferent(parent, [...next.childNodes]);
-  if (focused) withKey(focused)?.focus({ preventScroll: true });
+  if (focused && !focused.isConnected) restoreFocus(parent, focused.dataset.key);
   return parent;
+}
+
+function restoreFocus(parent, key) {
+  withKey(key, parent)?.focus({ preventScroll: true });
+  if (parent.contains(document.activeElement)) return;
+  parent.tabIndex = -1;
+  parent.focus({ preventScroll: true });
 }
 
 function replaceDifferent(parent, nodes) {
@@ -64,8 +72,8 @@ function replaceDifferent(parent, nodes) {
 }
 
 /** Renders multiline text, such as a stack trace, and highlights the matches of `pattern`. */
-export function lines(text, pattern) {
-  const result = element('pre', { tabindex: 0 });
+export function lines(text, key, pattern) {
+  const result = element('pre', { tabindex: 0, 'data-key': key });
   const parts = pattern ? visibleLines(text).split(new RegExp(`(${pattern.source})`, 'i')) : [visibleLines(text)];
   parts.forEach((part, place) => result.append(place % 2 ? Object.assign(element('mark', {}), { textContent: part }) : part));
   return result;

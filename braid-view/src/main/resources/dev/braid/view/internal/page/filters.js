@@ -1,9 +1,10 @@
 // Renders the task filters above the timeline, and the statistics for the visible time range.
 
-import { duration, instant, middle, number, plural, rate } from './text.js';
+import { duration, instant, keepingSpaces, middle, number, plural, rate } from './text.js';
 import { attemptCounts, rangeOf } from './statistics.js';
 import { GROUP_KINDS } from './groups.js';
 import { titleOf } from './causes.js';
+import { describeUnlisted } from './search.js';
 import { byId, element, fill, taskLink } from './dom.js';
 
 const MAX_OPTIONS = 500;
@@ -29,10 +30,13 @@ export function showFilters({ run, groups }, address, found) {
   if (byId('search').value !== (address.search ?? '')) byId('search').value = address.search ?? '';
   fill(byId('states'),
     ['failed', 'exhausted', 'retried', 'cancelled', 'running'].filter(only => counts[only] || address.only === only).map(only => (
-      element('button', { 'data-only': only, 'data-key': only, 'aria-pressed': address.only === only }, `${number(counts[only])} ${only}`))),
-    cause && element('button', { id: 'cause', 'aria-pressed': true }, `${middle(titleOf(cause.kind, cause.pattern ?? cause.text).title, 30)} ×`));
+      element('button', { 'data-only': only, 'data-key': only, 'aria-pressed': address.only === only },
+        `${number(counts[only])} ${run.wordFor(only)}`))),
+    cause && element('button', { id: 'cause', 'data-key': 'cause', 'aria-pressed': true },
+      `${middle(titleOf(cause.kind, cause.pattern ?? cause.text).title, 30)} ×`));
   showGroupChoice(groups, address);
   fill(byId('found'), found ? `${number(found.rows.length)} found` : '');
+  fill(byId('search-unlisted'), address.search && found?.rows.length === 0 ? describeUnlisted([run]) : '');
   for (const id of ['previous', 'next']) byId(id).disabled = !found?.rows.length;
 }
 
@@ -46,7 +50,7 @@ function showGroupChoice(groups, address) {
   if (select === document.activeElement && select.length) return;  // do not rebuild a dropdown that may be open
   fill(select, element('option', { value: '' }, `Any ${kinds.join(', ')}`), kinds.map(kind => element('optgroup', { label: kind },
     listed.filter(group => group.kind === kind).map(({ name }) => name).sort()
-      .map(name => element('option', { value: valueOf(kind, name) }, middle(name, 40))))));
+      .map(name => element('option', { value: valueOf(kind, name) }, keepingSpaces(middle(name, 40)))))));
   select.value = chosen ? valueOf(chosen, address[chosen]) : '';
 }
 

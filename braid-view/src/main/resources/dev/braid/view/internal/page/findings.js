@@ -68,7 +68,9 @@ function linkToRest(tasks, count, only) {
   if (!tasks.length) return 'not recorded individually';
   if (runs.size !== 1) return `and ${number(hidden)} more in ${plural(runs.size, 'run')}`;
   const [{ run, cause }] = tasks;
-  return link({ run: run.id, only, cause: cause?.cause }, 'rest', `and ${number(hidden)} more`);
+  // A task that awaits its first retry does not pass the filter for retried tasks.
+  const isCovered = only !== 'retried' || tasks.every(({ row }) => run.isRetried(row));
+  return link({ run: run.id, only: isCovered ? only : undefined, cause: cause?.cause }, 'rest', `and ${number(hidden)} more`);
 }
 
 function showAttempts(runs, retries) {
@@ -79,8 +81,9 @@ function showAttempts(runs, retries) {
   if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} finished without a reported failure.`);
   if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge won ${plural(hedgeWon, 'time')}.`);
   if (runs.some(run => run.mergedRetries[0])) sentences.push('The causes below cover only individually recorded tasks.');
-  byId('attempts').hidden = !sentences.length;
-  fill(byId('retries'), element('p', {}, sentences.join(' ')), causeList(retries, 'retried'));
+  byId('attempts').hidden = !sentences.length && !retries.length;
+  const lead = sentences.join(' ') || 'These attempts failed, and no retry has started.';
+  fill(byId('retries'), element('p', {}, lead), causeList(retries, 'retried'));
 }
 
 function showSlowest(tasks, shown) {

@@ -1,6 +1,6 @@
 // Renders the page header: the run's name, outcome, diagnosis and totals.
 
-import { clock, duration, number, plural, visible } from './text.js';
+import { clock, duration, keepingSpaces, number, plural, visible } from './text.js';
 import { ALL_RUNS } from './address.js';
 import { byId, element, fill, groupLink, link, taskLink } from './dom.js';
 import { elementsOf, hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
@@ -15,13 +15,13 @@ export function showHeader(analysis, changes) {
   const title = titleOfPage(log, run);
   const began = log.clockAt(totalsOf(scope).began);
   const isBrief = state.reason.length <= 70;  // a long reason would push the headline down
-  document.title = visible(`${state.word} – ${title}`);
+  document.title = keepingSpaces(visible(`${state.word} – ${title}`));
   fill(byId('title'), run && log.runs.size > 1 ? [linkToAll(log), ' › '] : [], title);
   fill(byId('time'), clock(began));
   fill(byId('state'), element('strong', { class: `mark ${state.tone}`, id: 'outcome' }, state.word), state.reason && isBrief ? `: ${state.reason}` : '');
   byId('stop').hidden = isBrief;
   fill(byId('stop').lastChild, state.reason);
-  const [first, ...others] = [...changes, ...diagnose(analysis)].map((sentence, place) => sentence.map(part => partOf(part, run, place)));
+  const [first, ...others] = [...changes, ...diagnose(analysis)].map(sentence => sentence.map(part => partOf(part, run)));
   fill(byId('headline'), first);
   fill(byId('reasons'), others.map(sentence => element('li', {}, sentence)));
   fill(byId('summary'), unbroken(describeCounts(analysis)), describeLongest(analysis));
@@ -39,10 +39,10 @@ function linkToAll(log) {
   return link({ run: ALL_RUNS }, 'title', `All ${plural(log.runs.size, 'run')}${failed ? ` (${number(failed)} failed)` : ''}`);
 }
 
-function partOf(part, run, place) {
+function partOf(part, run) {
   // Prefix a numeric task name with "Task", so that it is not mistaken for a count.
-  if (part.task) return [/^\d+$/.test(part.task.name) ? 'Task ' : '', taskLink(part.task, `reason${place}`, 60)];
-  return part.group ? groupLink(run, part.group, `reason${place}`) : unbroken(part);
+  if (part.task) return [/^\d+$/.test(part.task.name) ? 'Task ' : '', taskLink(part.task, 'reason', 60)];
+  return part.group ? groupLink(run, part.group, 'reason') : unbroken(part);
 }
 
 /** Summarizes the counts. For a pipeline it counts elements, because a pipeline's run always has exactly one task. */

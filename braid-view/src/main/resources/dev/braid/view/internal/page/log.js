@@ -5,7 +5,7 @@ import { Run } from './run.js';
 const VERSION = 1;
 const MAX_RUNS = 10_000;  // the maximum number of runs that the live dashboard keeps
 // A run that is silent for this many milliseconds is presumed dead. Active runs write a line at least every five seconds.
-const SILENCE = 12_000;
+export const SILENCE = 12_000;
 const COMPARED = /^\{"file":.*$/gm;  // matches the line that precedes each log in a comparison
 
 /** Parses a report's data into an array of logs. A comparison contains the old and the new log, and any other report has one log. */
@@ -26,6 +26,7 @@ export class Log {
   file = '';  // the log's file name, which is set only in a comparison
   version;
   isAlive = false;  // whether the log is still being written; if not, its unfinished runs were cut off
+  silence;  // why there is no news although the program may still be running: 'lost' for a dashboard, or 'stale' for a report
   #maxRuns;
   #namesakes = new Map();  // the number of runs with each name
 
@@ -94,6 +95,7 @@ export class Log {
   #begin(line) {
     const run = new Run(line.run, line);
     if (!this.#namesakes.has(run.name)) this.#namesakes.set(run.name, { count: 0 });
+    run.log = this;
     run.namesakes = this.#namesakes.get(run.name);
     run.ordinal = ++run.namesakes.count;
     this.runs.set(run.id, run);
@@ -103,6 +105,10 @@ export class Log {
     for (const old of ended.slice(0, MAX_RUNS / 2)) this.runs.delete(old.id);
     this.#namesakes = new Map([...this.runs.values()].map(kept => [kept.name, kept.namesakes]));
     for (const kept of this.runs.values()) kept.inner = kept.inner.filter(inner => this.runs.has(inner.id));
+  }
+
+  get hasUnfinishedRuns() {
+    return [...this.runs.values()].some(run => !run.ended);
   }
 
   /** Returns whether an unfinished run wrote a line shortly before `now`, which is in epoch milliseconds. */

@@ -21,6 +21,7 @@ import { revealMark, showTask } from './task.js';
 import { cancelRun, connect, isLive } from './connection.js';
 
 const LOST = 'Connection lost. Reconnecting…';
+const RESTARTED = 'The program has restarted. Reload this page to see its new runs.';
 const CANCELLING = 'Cancelling…';
 // The report of an active run reloads after this many milliseconds, unless the user interacts with it.
 const RELOAD = 5000;
@@ -66,6 +67,7 @@ function explainNothing() {
   if (log.version !== undefined && !log.isReadable) {
     return `The data uses format version ${visible(log.version)}, but this page supports only version 1.`;
   }
+  if (log.silence) return 'Connection lost';
   return isLive ? 'Waiting for a run…' : 'This report contains no runs.';
 }
 
@@ -75,6 +77,7 @@ function showRun(run) {
     byId('question').close();
   }
   waterfall.show(run, isLive);
+  fill(byId('legend').querySelector('.running'), run.ended ? 'running' : run.wordFor('running'));
   showSeries(run, waterfall.series);
   byId('waterfall').setAttribute('aria-label', `${number(run.tasks.count)} tasks on ${number(waterfall.numbers.length)} lanes`);
 }
@@ -310,9 +313,24 @@ function onNews() {
   planRefresh();
 }
 
-function showConnection(isThere) {
-  if (isThere) clearNote(LOST);
-  else if (analysis?.scope.some(run => !run.ended) ?? true) byId('note').textContent = LOST;
+function showConnection(state) {
+  setSilence(state === 'open' ? undefined : 'lost');
+  if (state === 'open') clearNote(LOST);
+  else if (state === 'restarted') byId('note').textContent = RESTARTED;
+  else if (log.hasUnfinishedRuns || !log.runs.size) byId('note').textContent = LOST;
+}
+
+/** Records why there is no news, or that there is again. Refreshes even a hidden page, because its tab shows the state. */
+function setSilence(silence) {
+  if (silence === log.silence) return;
+  Object.assign(log, { silence, isAlive: !silence });
+  keepingSelection(refresh);
+}
+
+/** Counts down the time left. A report that no longer reloads itself cannot know whether its run is still active. */
+function tick() {
+  if (!isLive && !log.isGrowing(Date.now())) setSilence('stale');
+  if (analysis) keepingSelection(showTimeLeft);
 }
 
 function openFile() {
@@ -336,4 +354,4 @@ if (isLive) {
   openFile();
 }
 refresh();
-if (log.isAlive) setInterval(() => analysis && keepingSelection(showTimeLeft), 500);
+if (log.isAlive) setInterval(tick, 500);

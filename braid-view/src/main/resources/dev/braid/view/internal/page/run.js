@@ -56,6 +56,7 @@ export class Spans {
 
 export class Run {
   id;
+  log;  // the log that contains this run
   name;
   command;  // the command line of `braid run`, if known
   firstJob;  // the first job's command, which is shown if the command line is unknown
@@ -125,6 +126,7 @@ export class Run {
     this.#readPipeline(line);
     this.#readEnded(listOf(line.ended));
     this.#readRunning(listOf(line.running));  // running tasks must be added after the finished tasks that preceded them
+    this.#readRetrying(listOf(line.retrying));
     this.#readBlocks(listOf(line.blocks));
     addCounts(this.times, listOf(line.times));
     addCounts(this.mergedFailures, listOf(line.failures));
@@ -167,6 +169,13 @@ export class Run {
       name = fullName(shortened, name);
       const row = this.#begin(index, lane, start, name);
       if (more) this.more.set(row, more);
+    }
+  }
+
+  #readRetrying(entries) {
+    for (const [index, tries, kept, added] of entries) {
+      const row = this.#running.get(index), more = this.more.get(row);
+      if (row !== undefined) this.more.set(row, { ...more, tries, attempts: [...listOf(more?.attempts).slice(0, kept), ...added] });
     }
   }
 
@@ -243,10 +252,10 @@ export class Run {
     return (this.#hosts[row] ??= HOST.exec(this.names[row] ?? '')?.[1] ?? '') || undefined;
   }
 
-  /** Returns a task's attempts, or an empty array if the task was neither retried nor hedged. */
+  /** Returns a task's attempts, or an empty array if no retry or hedge was due. Of a running task, only the first 100 are known. */
   attemptsOf(row) {
-    return listOf(this.more.get(row)?.attempts).map(([start, duration, outcome, hedge, number, text]) => {
-      const cause = this.causes.get(number);
+    return listOf(this.more.get(row)?.attempts).map(([start, took, outcome, hedge, number, text]) => {
+      const cause = this.causes.get(number), duration = outcome === RUNNING ? Math.max(0, this.now - start) : took;
       return { start, duration, outcome: OUTCOMES[outcome], isHedge: Boolean(hedge), cause, message: text ?? cause?.text ?? '' };
     });
   }
@@ -259,6 +268,23 @@ export class Run {
     return listOf(this.more.get(row)?.attempts).filter(([, , , hedge]) => !hedge).length > 1;
   }
 
+  triesOf(row) {
+    const more = this.more.get(row);
+    return more?.tries ?? more?.attempts?.length ?? 1;
+  }
+
+  /** Whether a task is between a failed attempt and its retry, or was cancelled there. */
+  awaitsRetry(row) {
+    if (this.tasks.outcome[row] <= FAILED) return false;
+    const attempts = this.attemptsOf(row), latest = attempts.slice(attempts.findLastIndex(attempt => !attempt.isHedge));
+    return attempts.length === this.triesOf(row) && latest.every(attempt => attempt.outcome === 'failed');
+  }
+
+  /** Returns the word for an outcome. A task is called running only while there is news from its program. */
+  wordFor(outcome) {
+    return outcome === 'running' && !this.log.isAlive ? 'unfinished' : outcome;
+  }
+
   nameOf(row) {
     return this.names[row] ?? `${this.name}/${this.tasks.index[row]}`;
   }
@@ -267,7 +293,6 @@ export class Run {
     const { index, lane, start, duration, outcome } = this.tasks;
     const more = this.more.get(row) ?? {};
     const cause = this.causes.get(more.cause);
-    const attempts = this.attemptsOf(row);
     return {
       run: this,
       row,
@@ -276,7 +301,7 @@ export class Run {
       start: start[row],
       duration: duration[row],
       outcome: OUTCOMES[outcome[row]],
-      outcomeText: more.exhausted ? 'retries exhausted' : OUTCOMES[outcome[row]],
+      outcomeText: more.exhausted ? 'retries exhausted' : this.wordFor(OUTCOMES[outcome[row]]),
       name: this.nameOf(row),
       cause,
       kind: cause?.kind,
@@ -288,8 +313,8 @@ export class Run {
       queued: more.queued,
       key: more.key,
       member: more.member,
-      attempts,
-      tries: attempts.length || 1,
+      attempts: this.attemptsOf(row),
+      tries: this.triesOf(row),
     };
   }
 }

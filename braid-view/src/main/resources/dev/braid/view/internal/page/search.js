@@ -1,6 +1,8 @@
 // Implements full-text search and filtering of tasks.
 
+import { plural } from './text.js';
 import { CANCELLED, FAILED, RUNNING } from './run.js';
+import { sum } from './statistics.js';
 import { GROUP_KINDS } from './groups.js';
 
 const STATE_TESTS = {
@@ -14,7 +16,22 @@ const STATE_TESTS = {
 /** Converts a query to regular expressions that must all match. An ellipsis is a wildcard, so users can search for abbreviated text. */
 export function patternsOf(text = '') {
   const parts = text.split('…').map(part => part.trim()).filter(Boolean);
-  return parts.map(part => new RegExp(part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+'), 'i'));
+  return parts.map(part => new RegExp(inBothForms(part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).replace(/\s+/g, '\\s+'), 'i'));
+}
+
+/** Makes each accented letter of a pattern match whether it is composed or decomposed, so that unnormalized text can be highlighted. */
+const inBothForms = source => source.normalize().replace(/\P{ASCII}/gu, letter => (
+  letter === letter.normalize('NFD') ? letter : `(?:${letter}|${letter.normalize('NFD')})`));
+
+export const isMatch = (pattern, text) => text !== undefined && pattern.test(text.normalize('NFD'));
+
+/** Explains that a search cannot find the tasks of `runs` that have not started. Returns an empty string if all have started. */
+export function describeUnlisted(runs) {
+  const isCounted = runs.every(({ ended }) => ended?.notStarted !== undefined || ended?.outcome === 'completed');
+  const count = sum(runs.map(run => run.counts.notStarted));
+  if (runs.some(run => run.log.isAlive && !run.ended)) return 'Inputs are not listed until their tasks start.';
+  if (!isCounted) return 'Inputs that never started are not listed.';
+  return count ? `${plural(count, 'task')} never started, and such inputs are not listed.` : '';
 }
 
 /**
@@ -24,7 +41,7 @@ export function patternsOf(text = '') {
 export function search(run, wanted) {
   const tests = GROUP_KINDS.filter(kind => wanted[kind]).map(kind => row => run.groupOf(row, kind) === wanted[kind]);
   if (Object.hasOwn(STATE_TESTS, wanted.only)) tests.push(row => STATE_TESTS[wanted.only](run, row));
-  if (wanted.cause) tests.push(row => hasCause(run, row, Number(wanted.cause), wanted.only === 'retried'));
+  if (wanted.cause) tests.push(row => hasCause(run, row, Number(wanted.cause), wanted.only));
   tests.push(...patternsOf(wanted.search).map(pattern => textTest(run, pattern)));
   if (!tests.length) return null;
   const matches = new Uint8Array(run.tasks.count);
@@ -39,12 +56,13 @@ export function search(run, wanted) {
   return { matches, rows };
 }
 
-function hasCause(run, row, number, ofAttempt) {
-  return ofAttempt ? run.attemptsOf(row).some(({ cause }) => cause?.cause === number) : run.more.get(row)?.cause === number;
+function hasCause(run, row, number, only) {
+  const isOfAttempt = () => run.attemptsOf(row).some(({ cause }) => cause?.cause === number);
+  return only === 'retried' ? isOfAttempt() : run.more.get(row)?.cause === number || (!only && isOfAttempt());
 }
 
 function textTest(run, pattern) {
-  const has = text => text !== undefined && pattern.test(text);
+  const has = text => isMatch(pattern, text);
   const causes = [...run.causes.values()];
   const [byKind, byDetail] = ['kind', 'detail'].map(field => new Set(causes.filter(cause => has(cause[field]))));
   return row => {

@@ -8,6 +8,8 @@ const EXHAUSTED = 'with retries exhausted';
 // The tone (good, bad or running), label and default reason for each run outcome.
 const STATES = {
   running: { tone: 'running', word: 'Running' },
+  lost: { tone: 'bad', word: 'Connection lost' },
+  stale: { tone: 'bad', word: 'Out of date' },
   cutOff: { tone: 'bad', word: 'Incomplete' },
   completed: { tone: 'good', word: 'Completed' },
   satisfied: { tone: 'good', word: 'Satisfied', reason: 'enough results; the remaining tasks were cancelled' },
@@ -19,7 +21,7 @@ const STATES = {
 
 /** Returns a run's state as { tone, word, reason }. An unfinished run is "Running" if its log is still growing, or else "Incomplete". */
 export function stateOf(run, isAlive) {
-  const outcome = run.ended?.outcome ?? (isAlive ? 'running' : 'cutOff');
+  const outcome = run.ended?.outcome ?? run.log.silence ?? (isAlive ? 'running' : 'cutOff');
   const { tone, word, reason = '' } = STATES[outcome] ?? { tone: 'bad', word: outcome };
   const losses = listCounts(lossesOf(run), '');
   if (outcome === 'completed' && losses) return { tone: 'bad', word: `${word}, ${losses}`, reason };
@@ -44,6 +46,7 @@ export function stateOfAll(log) {
   const runs = log.inOrder, count = test => runs.filter(test).length;
   const failed = count(hasFailed), open = count(run => !run.ended), stopped = count(isStopped);
   const counts = listCounts({ failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped }, 'none failed');
+  if (open && log.silence) return { ...STATES[log.silence], reason: counts };
   const isBad = failed || stopped || (open && !log.isAlive);
   return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };
 }
@@ -67,7 +70,7 @@ export function totalsOf(runs) {
 /** Summarizes the task counts of `runs` in a sentence. `usual` holds the percentiles of the task durations. */
 export function summaryOf(runs, isAlive, usual) {
   const { all, notStarted, length, succeeded, failed, exhausted, cancelled, running } = totalsOf(runs);
-  const begun = { succeeded, failed, [EXHAUSTED]: exhausted, cancelled, running };
+  const begun = { succeeded, failed, [EXHAUSTED]: exhausted, cancelled, [runs[0].wordFor('running')]: running };
   const tasks = plural(all, 'task'), took = duration(length);
   const half = usual.count < 2 ? '' : `; ${describeHalf(usual)}`;
   if (runs.every(run => run.ended)) return `${tasks} in ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
@@ -88,7 +91,7 @@ export const describeSize = run => run.elements ? plural(run.elements.read, 'ele
 /** Describes the longest duration. Unlike the percentiles in `usual`, it includes the `slowest` task if that is cancelled or running. */
 export function describeMax(usual, slowest) {
   const isExcluded = ['cancelled', 'running'].includes(slowest?.outcome) && slowest.duration > (usual.max ?? 0);
-  return isExcluded ? `${duration(slowest.duration)} (${slowest.outcome})` : duration(usual.max);
+  return isExcluded ? `${duration(slowest.duration)} (${slowest.outcomeText})` : duration(usual.max);
 }
 
 /** Describes the median. It is shown as at least 1 µs, because shorter durations are rounded down to zero. */

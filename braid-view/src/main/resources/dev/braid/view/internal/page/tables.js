@@ -3,9 +3,9 @@
 import { clock, duration, middle, number } from './text.js';
 import { sum } from './statistics.js';
 import { titleOf } from './causes.js';
-import { patternsOf, search } from './search.js';
+import { describeUnlisted, isMatch, patternsOf, search } from './search.js';
 import { describeSize, lossesOf, stateOf, totalsOf } from './summary.js';
-import { bar, byId, element, mark, runLink, taskLink } from './dom.js';
+import { bar, byId, element, fill, mark, runLink, taskLink } from './dom.js';
 import { PagedTable } from './pagedtable.js';
 
 const TONES = ['bad', 'running', 'good'];  // the sort order of the Outcome column
@@ -20,7 +20,7 @@ export function showTasks(run, found) {
   const more = (row, field) => run.more.get(row)?.[field];
   const ifAny = (field, column) => details.some(detail => field in detail) ? [column] : [];
   const ofText = (name, text) => ({ name, key: text, cell: row => middle(text(row), 200) });
-  const tries = row => more(row, 'attempts')?.length ?? 1;
+  const tries = row => run.triesOf(row);
   const counted = sum(run.blockCounts.map(([succeeded, failed, cancelled]) => succeeded + failed + cancelled));
   taskTable.show(found?.rows ?? Array(count).keys(), [
     { name: 'Task', key: row => index[row], cell: row => taskLink({ run, row }, 'table', Math.max(30, Math.floor(innerWidth / 18))) },
@@ -34,6 +34,7 @@ export function showTasks(run, found) {
     ...ifAny('member', ofText('Member', row => more(row, 'member') ?? '')),
     ofText('Message', row => run.more.has(row) ? messageOf(run.task(row)) : ''),
   ], counted ? `, plus ${number(counted)} not recorded individually` : '');
+  fill(byId('tasks-unlisted'), describeUnlisted([run]));
 }
 
 const markOf = ({ outcome, outcomeText }) => mark(outcome, outcomeText);
@@ -50,7 +51,7 @@ export function showRuns(log, shown, text) {
   if (byId('runs').hidden) return;
   const runs = log.inOrder, states = runs.map(run => stateOf(run, log.isAlive)), patterns = patternsOf(text);
   const { began, length } = totalsOf(runs);
-  const isWanted = run => patterns.every(pattern => pattern.test(run.label)) || search(run, { search: text }).rows.length;
+  const isWanted = run => patterns.every(pattern => isMatch(pattern, run.label)) || search(run, { search: text }).rows.length;
   const ofNumber = (name, value, format) => ({ name, key: i => value(runs[i]), cell: i => format(value(runs[i])), isDescending: true });
   const period = ({ began: from, length: own }, tone) => bar(tone, own / (length || 1), (from - began) / (length || 1));
   runTable.show([...runs.keys()].filter(i => isWanted(runs[i])), [
@@ -63,6 +64,7 @@ export function showRuns(log, shown, text) {
     ...runs.some(run => run.inner.length) ? [{ name: 'Parent', key: i => placeOf(runs[i], log), cell: i => placeOf(runs[i], log) }] : [],
     { name: 'Timeline', key: i => runs[i].began, cell: i => element('span', { class: 'track' }, period(runs[i], states[i].tone)) },
   ]);
+  fill(byId('runs-unlisted'), patterns.length ? describeUnlisted(runs) : '');
 }
 
 function placeOf({ outerRun, outerTask }, log) {

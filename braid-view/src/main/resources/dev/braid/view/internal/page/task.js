@@ -1,6 +1,6 @@
 // Renders the detail panel for the selected task.
 
-import { clock, duration, middle } from './text.js';
+import { clock, duration, middle, plural } from './text.js';
 import { titleOf } from './causes.js';
 import { byId, element, fill, facts, table, runLink, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
@@ -25,6 +25,8 @@ export function showTask(log, task, pattern) {
     facts(element('dl', {}), factsOf(task, log)),
     commandOf(task.command, 'task'),
     task.attempts.length ? element('div', { class: 'scroll' }, attemptsTable(task)) : undefined,
+    task.attempts.length && task.tries > task.attempts.length
+      ? element('small', {}, `and ${plural(task.tries - task.attempts.length, 'later attempt')}`) : undefined,
     inner.length ? element('p', { class: 'list' }, 'Nested runs:', inner.map(other => runLink(other, 'inner'))) : undefined,
     task.detail && task.isDetailOfOther ? element('small', {}, 'From the first task with this failure:') : undefined,
     task.outcome === 'succeeded' && commandOfRun(task.run) ? element('small', {}, NO_OUTPUT) : undefined,
@@ -54,12 +56,12 @@ function factsOf(task, log) {
   return Object.entries(values).filter(([, value]) => value !== undefined);
 }
 
-function attemptsTable({ attempts, start }) {
+function attemptsTable({ run, attempts, start }) {
   return table(element('table', {}), ['Attempt', 'Start offset', 'Duration', 'Outcome', 'Reason'], attempts.map((attempt, place) => [
     attempt.isHedge ? `${place + 1} (hedge)` : place + 1,
     duration(attempt.start - start),
     duration(attempt.duration),
-    mark(attempt.outcome),
+    mark(attempt.outcome, run.wordFor(attempt.outcome)),
     attempt.cause ? middle(titleOf(attempt.cause.kind, attempt.message).title, 200) : '',
   ]));
 }

@@ -97,6 +97,9 @@ export function visible(text) {
   return String(text).replace(HIDDEN, symbolFor);
 }
 
+/** Protects runs of spaces in the places where a style cannot: the window's title and the options of a dropdown. */
+export const keepingSpaces = text => text.replace(/ (?= )/g, '\u00a0');
+
 /** Like visible(), but preserves line breaks and tabs. */
 export function visibleLines(text) {
   const lines = String(text).replace(/\r\n/g, '\n');

@@ -122,7 +122,7 @@ export class Waterfall {
     pen.fillText(shown, left + 4, y + this.rowHeight / 2);
   }
 
-  /** Draws a task's attempts, with gaps for backoff. Hedges use the lower half of the bar, and unsuccessful attempts are hollow. */
+  /** Draws a task's attempts, with gaps for backoff. Hedges use the lower half of the bar, and failed or cancelled ones are hollow. */
   #drawAttempts(pen, color, { row, attempts }) {
     const { x, y, width } = this.boxOf(row);
     const height = this.rowHeight - 3, half = height / 2;
@@ -130,13 +130,13 @@ export class Waterfall {
     box(pen, color.ground, x, y, width, height + 2);
     box(pen, color.muted, x, y + half + 1, width - 1, 1);
     for (const { start, duration: length, outcome, isHedge } of attempts) {
-      const hasSucceeded = outcome === 'succeeded';
+      const isSolid = outcome === 'succeeded' || outcome === 'running';
       const left = this.xOf(start), wide = Math.max(2, this.xOf(start + length) - 1 - left);
-      const tall = isHedged || !hasSucceeded ? half : height;
+      const tall = isHedged || !isSolid ? half : height;
       const upper = isHedged ? y + 1 : y + 1 + (height - tall) / 2;
       const top = isHedge ? upper + half : upper;
       box(pen, color[outcome], left, top, wide, tall);
-      if (!hasSucceeded && wide > 4) box(pen, color.area, left + 1.5, top + 1.5, wide - 3, tall - 3);
+      if (!isSolid && wide > 4) box(pen, color.area, left + 1.5, top + 1.5, wide - 3, tall - 3);
     }
   }
 
@@ -218,7 +218,7 @@ export class Waterfall {
     if (this.current < 0) return;
     const task = this.run.task(this.current);
     this.reveal(this.current);
-    byId('spoken').textContent = visible(`${task.name}, ${task.outcome}, ${duration(task.duration)}, lane ${task.lane}`);
+    byId('spoken').textContent = visible(`${task.name}, ${task.outcomeText}, ${duration(task.duration)}, lane ${task.lane}`);
   }
 
   #neighbor(task, along, across) {
