@@ -43,7 +43,12 @@ final class AttemptCounter {
      * left.
      */
     boolean isToRetry(JobResult result) {
-        return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.job().number()));
+        return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && hasAttemptsLeft(result.job().number()));
+    }
+
+    /** Returns whether the job with this number has failed, but not finally. */
+    boolean hasAttemptsLeft(long job) {
+        return failures.containsKey(job);
     }
 
     /** Returns the delay before the job's next attempt. */
