@@ -206,6 +206,11 @@ final class FanOutRun {
         return limit;
     }
 
+    /** Returns whether the job with this number has failed, but not finally. */
+    boolean hasAttemptsLeft(long job) {
+        return attemptCounter.hasAttemptsLeft(job);
+    }
+
     /** Returns the job's result if the job has finished but has not been printed. */
     Optional<JobResult> unprintedResult(Job job) {
         return unprinted.get(job);

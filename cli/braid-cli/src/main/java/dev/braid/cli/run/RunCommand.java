@@ -194,6 +194,7 @@ public final class RunCommand {
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
         FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, signal, report, files, tally, screen, trace);
         canceller.listen(run);
+        views.watchRetries(run);
         EndedRun endedRun = runAndReport(run, input, runFields, files, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);
         int status = canceller.exitStatus(endedRun.status());

@@ -131,6 +131,11 @@ final class RunViews implements AutoCloseable {
         return recording;
     }
 
+    /** Lets the views recognize a job that is stopped before its retry. */
+    void watchRetries(FanOutRun run) {
+        recorded.ifPresent(trace -> trace.watchRetries(run::hasAttemptsLeft));
+    }
+
     /** Records which cluster member ran the current job. */
     void ranAt(String member) {
         recorded.ifPresent(trace -> trace.ranAt(member));

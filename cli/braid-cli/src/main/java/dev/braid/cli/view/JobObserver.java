@@ -15,13 +15,15 @@ import dev.braid.view.internal.model.TaskTotal;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the library's task events into job events for a recorder. A job is named after its input, and counts as failed if its process
- * failed or could not be started. A job that was never attempted counts as not run.
+ * failed or could not be started. A job that was never attempted counts as not run, and one whose run stopped before its retry counts as
+ * cancelled.
  */
 final class JobObserver implements Observer {
 
@@ -34,6 +36,9 @@ final class JobObserver implements Observer {
 
     /** Set before the first task begins. */
     private volatile @Nullable ObservedRun run;
+
+    /** Set before the first task begins. */
+    private volatile LongPredicate hasAttemptsLeft = _ -> false;
 
     JobObserver(Recorder recorder, Supplier<TaskTotal> total, LongSupplier skippedFailures) {
         this.recorder = recorder;
@@ -48,6 +53,10 @@ final class JobObserver implements Observer {
         var observed = new ObservedRun(recorded);
         run = observed;
         return observed;
+    }
+
+    void watchRetries(LongPredicate hasAttemptsLeft) {
+        this.hasAttemptsLeft = hasAttemptsLeft;
     }
 
     /** Records that the current job's process is about to start. */
@@ -127,7 +136,9 @@ final class JobObserver implements Observer {
         /** Null until a process has exited or failed to start. Accessed only by the task's thread. */
         private @Nullable EndedProcess process;
 
-        /** The current attempt, or null if the run has no retry policy. Accessed only by the task's thread. */
+        // Both are null if the run has no retry policy, and are accessed only by the task's thread. An attempt is recorded only once it
+        // tries to start a process, because the run may stop before that.
+        private @Nullable Attempt announced;
         private @Nullable RecordedAttempt attempt;
 
         ObservedJob(RecordedTask recorded, String text) {
@@ -136,6 +147,9 @@ final class JobObserver implements Observer {
         }
 
         void begin() {
+            if (announced != null && attempt == null) {
+                attempt = recorded.attemptStarted(announced);
+            }
             if (attempt == null) {
                 recorded.begin();
             } else {
@@ -144,6 +158,7 @@ final class JobObserver implements Observer {
         }
 
         void finish(EndedProcess ended) {
+            begin();
             process = ended;
             if (attempt == null) {
                 recorded.finish();
@@ -161,8 +176,8 @@ final class JobObserver implements Observer {
 
         @Override
         public OfAttempt attemptStarted(Attempt started) {
-            RecordedAttempt recordedAttempt = recorded.attemptStarted(started);
-            attempt = recordedAttempt;
+            announced = started;
+            attempt = null;
             return new OfAttempt() {
                 @Override
                 public Propagator.Restore enter() {
@@ -171,8 +186,8 @@ final class JobObserver implements Observer {
 
                 @Override
                 public void ended(Outcome<?> outcome) {
-                    if (process != null) { // null means that this run did not try to start a process for the job
-                        recordedAttempt.ended(toReportedOutcome(process, outcome));
+                    if (attempt != null && process != null) {
+                        attempt.ended(toReportedOutcome(process, outcome));
                     }
                 }
             };
@@ -192,7 +207,9 @@ final class JobObserver implements Observer {
         public void ended(Outcome<?> outcome, Duration elapsed) {
             recorded.dequeue();
             if (process != null) {
-                recorded.ended(toReportedOutcome(process, outcome), elapsed);
+                Outcome<?> last = toReportedOutcome(process, outcome);
+                boolean awaitsRetry = last instanceof Outcome.Failure<?> && hasAttemptsLeft.test(recorded.index());
+                recorded.ended(awaitsRetry ? ProcessFailure.cancelled(process.transcript(), last.attempts()) : last, elapsed);
             }
         }
 

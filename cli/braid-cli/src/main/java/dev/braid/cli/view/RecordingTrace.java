@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -45,6 +46,11 @@ public final class RecordingTrace implements Trace {
     @Override
     public FanOut observe(FanOut policy, String timeoutReason) {
         return next.observe(policy.withName(NAME), timeoutReason).withObserver(observer);
+    }
+
+    /** Provides a test of whether the job with a given number has failed, but would be retried if the run continued. */
+    public void watchRetries(LongPredicate hasAttemptsLeft) {
+        observer.watchRetries(hasAttemptsLeft);
     }
 
     @Override
