@@ -230,3 +230,20 @@ test('a comparison shows both commands only if they differ', async () => {
     assert.deepEqual(await page.locator('#commands :is(small, code)').allTextContents(), expected);
   }
 });
+
+test('a report whose data does not prove the end of its run says neither "completed" nor "all"', async () => {
+  const page = await report('unknown');
+  await awaitText(page, '#state', 'End unknown: the JSON lines list 2 of 3 jobs');
+  await awaitText(page, '#tasks output', 'of 2');
+  assert.doesNotMatch(await page.title() + await page.innerText('body'), /\b(completed|all)\b/i);
+});
+
+test('the report of a resumed run lists a job that is still failed, without times', async () => {
+  const page = await report('resumed');
+  await awaitText(page, '#outcome', 'Completed, 1 failed');
+  await awaitText(page, '#tasks output', 'of 2');
+  const cells = await page.locator('#tasks-table tbody tr', { hasText: 'in an earlier run' }).locator('th, td').allInnerTexts();
+  assert.deepEqual(cells.slice(0, 4), ['b', 'failed', '', '']);
+  await assertAccessible(page);
+  assert.deepEqual(page.errors, []);
+});

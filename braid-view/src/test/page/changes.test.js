@@ -31,6 +31,11 @@ test('a task that was merged into a block is not reported as removed', () => {
   assert.deepEqual([changes.gone, changes.isPartial], [[], true]);
 });
 
+test('a task that a resumed run skipped is not reported as removed', () => {
+  const changes = changesOf(logOf(runOf(1, [['a', 1], ['b', 1]])), logOf(runOf(1, [['a', 1]]), { run: 1, succeededEarlier: 1 }));
+  assert.deepEqual([changes.gone, changes.isPartial], [[], true]);
+});
+
 test('the before and after histograms share an axis, even if the runs have no tasks', () => {
   const [before, after] = histogramsAlike(changesOf(logOf(runOf(1, [['a', 1]])), logOf(runOf(1, [['a', 900]]))).times);
   assert.deepEqual([before.first, before.bars.length], [after.first, after.bars.length]);

@@ -224,6 +224,22 @@ test('a log from a released version is readable, even if it is truncated at any 
   }
 });
 
+test('a run whose end is unknown is not called completed', () => {
+  const log = logOf(runOf(1, quick(5), { end: { outcome: 'unknown' } }), runOf(2, quick(2)), runOf(3, quick(1), { end: { outcome: 'stopped' } }));
+  assert.equal(stateOf(log.first, false).word, 'End unknown');
+  assert.deepEqual(said(log, log.first), ['The end of the run is unknown: the data stops after 5 tasks']);
+  assert.equal(stateOfAll(log).word, '3 runs: 1 stopped, 1 with an unknown end');
+  assert.deepEqual(said(log), ['The end of 1 run is unknown: the data stops after 5 tasks']);
+});
+
+test('a stored log of a resumed run shows its earlier failure, which has no duration', () => {
+  const log = logOf(readFileSync(new URL('resumed.ndjson', import.meta.url), 'utf8'));
+  assert.equal(stateOf(log.first, false).word, 'Completed, 1 failed');
+  assert.deepEqual(said(log, log.first), [
+    'b failed: exit status 3 in an earlier run', '1 task was retried: busy', '2 other tasks succeeded in an earlier run, and are not listed']);
+  assert.equal(analyze(log).usual.count, 1);
+});
+
 test('tasks that were cancelled in a queue are reported as waiting, not as running', () => {
   const queued = (name, time, reason) => [name, 0, 2, { waited: time, queued: [time, reason] }];
   const tasks = [['a', 1000], queued('b', 8e5, 'waiting for db permits (1 in use, 1 waiting)'), queued('c', 9e5, [34, '2 waiting)'])];

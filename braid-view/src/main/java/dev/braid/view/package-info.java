@@ -79,7 +79,7 @@
  *     that remain valid, the entries that follow them (up to the task's 100th attempt)</td></tr>
  * <tr><td>{@code ended} entry</td><td>Index, lane, start, duration, outcome (0 succeeded, 1 failed, 2 cancelled), name, an object with
  *     {@code cause}, {@code text}, {@code detail}, {@code command}, {@code exhausted}, {@code waited}, {@code queued}, {@code attempts},
- *     {@code member} and {@code key}</td></tr>
+ *     {@code member}, {@code key} and {@code earlier} (the job failed in an earlier run, so its times mean nothing)</td></tr>
  * <tr><td>{@code queued}</td><td>Duration of the longest wait for permits or a rate limit, its reason</td></tr>
  * <tr><td>{@code attempts} entry</td><td>Start, duration, outcome (3 while it is running), whether it was a hedge, cause, text</td></tr>
  * <tr><td>{@code blocks} entry</td><td>Lane, start, duration, numbers of succeeded, failed and cancelled tasks, sum of their

@@ -12,6 +12,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
+import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
@@ -28,6 +29,7 @@ import dev.braid.view.internal.file.ReportWriter;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.FakeProcessFailure;
 import dev.braid.view.internal.model.Recorder;
+import dev.braid.view.internal.model.Replay;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -39,6 +41,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -255,6 +259,7 @@ class BrowserTest {
         recordExactText();
         recordStoppedRuns();
         recordComparison();
+        recordReplays();
         reportWriter("empty");
 
         NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", directory.toString()), line -> {});
@@ -312,6 +317,20 @@ class BrowserTest {
                 new ReportReader(in).writeTo(page);
             }
         }
+    }
+
+    /** Writes the reports that only the command produces. */
+    private void recordReplays() throws IOException {
+        var run = new Observer.Run(1, "braid run", OptionalInt.empty(), OptionalLong.empty());
+        var replay = new Replay(new RunLog(reportWriter("unknown"), Duration.ZERO, 0, () -> 0), run, 0);
+        for (String name : List.of("1", "2")) {
+            replay.addEnded(Long.parseLong(name), name, "", 0, 0, new Outcome.Success<>(name, 1), ofMillis(1));
+        }
+        replay.end("unknown", "the JSON lines list 2 of 3 jobs", new Replay.Counts(2, 0, 0, 0), ofMillis(1));
+
+        ReportWriter resumed = reportWriter("resumed");
+        Files.readAllLines(Path.of("src/test/page/resumed.ndjson")).forEach(line -> resumed.add(1, line));
+        resumed.end(1);
     }
 
     private interface Program {

@@ -147,6 +147,9 @@ final class TaskEntries {
         if (failure != null) {
             writeFailure(json, failure, Objects.requireNonNull(task.failure()));
         }
+        if (task.isEarlier()) {
+            json.writeBooleanField("earlier", true);
+        }
         if (task.end() == TaskEnd.EXHAUSTED) {
             json.writeBooleanField("exhausted", true);
         }

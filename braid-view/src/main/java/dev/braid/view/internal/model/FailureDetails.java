@@ -13,4 +13,9 @@ public interface FailureDetails {
     default String command() {
         return "";
     }
+
+    /** Returns whether the task failed in an earlier run and did not run again, so that its recorded times mean nothing. */
+    default boolean isEarlier() {
+        return false;
+    }
 }

@@ -52,6 +52,7 @@ public final class RecordedRun implements OfRun {
 
     // Accessed only by the recorder, one thread at a time.
     private long begun;
+    private long earlier;
     private final Lanes lanes = new Lanes();
     private final EndCounts ended = new EndCounts();
     private final TimeLeft timeLeft;
@@ -189,7 +190,11 @@ public final class RecordedRun implements OfRun {
         }, task -> {
             lanes.remove(task);
             ended.add(task.end());
-            timeLeft.addEnded(task);
+            if (task.isEarlier()) {
+                earlier++;
+            } else {
+                timeLeft.addEnded(task);
+            }
             newlyEnded.add(task);
         });
         newlyBegun.removeIf(task -> !lanes.contains(task));
@@ -267,6 +272,11 @@ public final class RecordedRun implements OfRun {
         return ended;
     }
 
+    /** Returns how many of the failed tasks {@linkplain RecordedTask#isEarlier failed in an earlier run}. They do not count as progress. */
+    public long earlier() {
+        return earlier;
+    }
+
     /** Returns the running tasks, oldest first. */
     public Stream<RecordedTask> running() {
         return lanes.running();
@@ -274,7 +284,7 @@ public final class RecordedRun implements OfRun {
 
     /** Returns the estimated time remaining at {@code now}, or empty if it is unknown. */
     public Optional<Duration> timeLeft(long now) {
-        return timeLeft.estimate(total(), now);
+        return timeLeft.estimate(total().minus(earlier), now);
     }
 
     /** If this run is a pipeline stage, returns how long it has waited for the adjacent stages. */

@@ -291,6 +291,11 @@ public final class RecordedTask implements OfTask {
         return end == TaskEnd.FAILED || end == TaskEnd.EXHAUSTED ? thrown : null;
     }
 
+    /** Returns whether the task {@linkplain FailureDetails#isEarlier failed in an earlier run}. */
+    public boolean isEarlier() {
+        return failure() instanceof FailureDetails details && details.isEarlier();
+    }
+
     /** Returns the exception that a cancelled task threw, or null. Its stack trace shows where the task was when it was cancelled. */
     public @Nullable Throwable cancellation() {
         return end == TaskEnd.CANCELLED ? thrown : null;

@@ -6,4 +6,9 @@ package dev.braid.view.internal.model;
  * @param count the number of tasks known so far
  * @param isFinal whether all tasks are known
  */
-public record TaskTotal(long count, boolean isFinal) {}
+public record TaskTotal(long count, boolean isFinal) {
+
+    public TaskTotal minus(long tasks) {
+        return new TaskTotal(count - tasks, isFinal);
+    }
+}

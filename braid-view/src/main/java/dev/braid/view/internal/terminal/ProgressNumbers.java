@@ -56,7 +56,8 @@ record ProgressNumbers(
     static ProgressNumbers of(RecordedRun run, Optional<HeldCount> held, long now) {
         long ended = run.ended().total();
         return new ProgressNumbers(
-                ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.ended().of(TaskEnd.EXHAUSTED), run.retries(), run.total(),
+                ended - run.earlier(), run.begun() - ended, run.ended().of(TaskEnd.FAILED) - run.earlier(),
+                run.ended().of(TaskEnd.EXHAUSTED), run.retries(), run.total().minus(run.earlier()),
                 Duration.ofNanos(now - run.start()), run.timeLeft(now), longestOf(List.of(run), now), held);
     }
 

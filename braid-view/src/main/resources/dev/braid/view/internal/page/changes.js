@@ -9,15 +9,15 @@ const MIN_DELAY = 10_000;  // slowdowns below this many microseconds are noise
  * Compares two logs and returns { failing, slower, gone, unfinished, fixed, added, isStopped, isPartial, times }. The first three are lists
  * of { before, after } pairs, where each side is a { run, row } or undefined.
  *
- * `isStopped` means that the new run stopped early, so `gone` includes its unstarted tasks. `isPartial` means that some tasks were not
- * recorded individually, so removed and added tasks cannot be identified.
+ * `isStopped` means that the new run may have stopped early, so `gone` includes its unstarted tasks. `isPartial` means that some tasks were
+ * not recorded individually, or belong to an earlier run, so removed and added tasks cannot be identified.
  */
 export function changesOf(oldLog, newLog) {
   const sides = [oldLog, newLog].map(log => log.inOrder.filter(run => !run.isWrapper));
   const hasSeveralNames = sides.some(runs => new Set(runs.map(run => run.name)).size > 1);
   const [before, after] = sides.map(runs => tasksByName(runs, hasSeveralNames));
   const times = sides.map(timesOf);
-  const isPartial = sides.flat().some(run => run.blocks.count);
+  const isPartial = sides.flat().some(run => run.blocks.count || run.succeededEarlier);
   const [wasStopped, isStopped] = sides.map(runs => runs.some(run => run.ended?.outcome !== 'completed' || run.counts.notStarted > 0));
   const noise = Math.max(MIN_DELAY, percentiles(times[0]).p50 ?? 0);
   const pairs = [...after].map(([name, task]) => ({ before: before.get(name), after: task }));

@@ -56,12 +56,12 @@ function describeChanges({ failing, slower, gone, unfinished, fixed, added, isSt
     [failing.length, 'new failure', 'new failures'],
     [slower.length, 'task much slower', 'tasks much slower'],
     [unfinished, 'task unfinished', 'tasks unfinished'],
-    isStopped ? [gone.length, 'task not run', 'tasks not run'] : [gone.length, 'task removed', 'tasks removed'],
+    isStopped ? [gone.length, 'task missing', 'tasks missing'] : [gone.length, 'task removed', 'tasks removed'],
   ]);
   const others = listed([[fixed, 'task no longer fails', 'tasks no longer fail'], [added, 'task is new', 'tasks are new']]);
   return [
     `Compared with ${oldLog.file}: ${worse || 'no new failures or major slowdowns'}`,
     others,
-    isPartial && 'Some tasks in these large runs were not recorded individually and cannot be compared',
+    isPartial && 'Some tasks were not recorded individually and cannot be compared',
   ].filter(Boolean).map(text => [text]);
 }

@@ -7,7 +7,7 @@ import { areExhausted, titleOf } from './causes.js';
 import { culpritOf, slowGroupOf } from './groups.js';
 import { bottleneckOf } from './stages.js';
 import { whereOf } from './stack.js';
-import { elementsOf, totalsOf } from './summary.js';
+import { elementsOf, isEndUnknown, totalsOf } from './summary.js';
 
 const MAX_FAILURES = 3;  // the maximum number of failure causes to describe
 const MAX_QUEUES = 3;
@@ -21,6 +21,7 @@ export function diagnose(analysis) {
   const troubles = [
     describeSilence(analysis) ?? describeCutOff(analysis),
     ...isStoppedByFailure ? [...failures, slow] : [slow ?? describeStop(analysis), ...failures],
+    describeUnknownEnd(analysis),
     ...describeQueues(analysis),
     describeStarved(analysis),
     describeEarlyEnd(analysis),
@@ -30,7 +31,7 @@ export function diagnose(analysis) {
     describeSlowGroup(analysis),
     describeDropped(analysis),
   ].filter(Boolean);
-  return troubles.length ? troubles : [describeHealthy(analysis)];
+  return [...troubles.length ? troubles : [describeHealthy(analysis)], ...describeEarlier(analysis)];
 }
 
 function describeSilence({ log, scope, counted }) {
@@ -49,6 +50,18 @@ function describeCutOff({ log, counted }) {
   const text = `The program was probably killed: this report ends after ${duration(length)}`;
   if (running === 1) return [`${text}, while `, { task: slowest(open, 1, RUNNING)[0] }, ' was running'];
   return [running ? `${text}, while ${plural(running, 'task')} were running` : text];
+}
+
+function describeUnknownEnd({ counted }) {
+  const runs = counted.filter(isEndUnknown);
+  if (!runs.length) return undefined;
+  const subject = counted.length === 1 ? 'the run' : plural(runs.length, 'run');
+  return [`The end of ${subject} is unknown: the data stops after ${plural(totalsOf(runs).all, 'task')}`];
+}
+
+function describeEarlier({ counted }) {
+  const count = sum(counted.map(run => run.succeededEarlier));
+  return count ? [[`${plural(count, 'other task')} succeeded in an earlier run, and ${count === 1 ? 'is' : 'are'} not listed`]] : [];
 }
 
 /**
@@ -91,7 +104,10 @@ function describeEarlyEnd({ log, scope }) {
  * because other runs are often cancelled when they are no longer needed.
  */
 function describeStop({ scope, counted, run, log }) {
-  const words = { deadline: 'The deadline passed', interrupted: 'The run was interrupted', cancelled: 'The run was cancelled' };
+  const words = {
+    deadline: 'The deadline passed', interrupted: 'The run was interrupted', cancelled: 'The run was cancelled',
+    stopped: 'The run was stopped',
+  };
   const single = run ?? (log.outermost.length === 1 ? log.first : undefined);
   const late = scope.filter(each => each.ended?.outcome === 'deadline');
   const own = words[single?.ended?.outcome];

@@ -88,6 +88,7 @@ export class Run {
   mergedFailures = new Map();  // the failure counts of merged tasks, keyed by cause ID
   mergedRetries = [0, 0, 0, 0];  // counts of merged tasks: [retried, succeeded after a retry, hedged, won by the hedge]
   dropped = 0;  // the number of tasks that were only counted because recording had stalled
+  succeededEarlier = 0;  // the number of jobs that a resumed `braid run` omits because they had already succeeded
   ended = null;  // the run's final log line, or null if the run is unfinished
   #running = new Map();  // maps the index of each running task to its row
   #hosts = [];  // lazily parsed host names, indexed by row
@@ -120,6 +121,7 @@ export class Run {
     this.firstJob ??= line.firstJob;
     this.total = line.total ?? this.total;
     this.dropped = line.dropped ?? this.dropped;
+    this.succeededEarlier = line.succeededEarlier ?? this.succeededEarlier;
     if ('now' in line) this.left = line.left;
     if ('now' in line || 'end' in line) this.queues = line.queues ?? {};
     this.exhausted = line.exhausted ?? this.exhausted;
@@ -264,6 +266,11 @@ export class Run {
     return this.tasks.outcome[row] === FAILED && Boolean(this.more.get(row)?.exhausted);
   }
 
+  /** Whether a job failed in an earlier run and did not run again, so that its times are unknown. */
+  isEarlier(row) {
+    return this.tasks.outcome[row] === FAILED && Boolean(this.more.get(row)?.earlier);
+  }
+
   isRetried(row) {
     return listOf(this.more.get(row)?.attempts).filter(([, , , hedge]) => !hedge).length > 1;
   }
@@ -300,6 +307,7 @@ export class Run {
       lane: lane[row],
       start: start[row],
       duration: duration[row],
+      isEarlier: this.isEarlier(row),
       outcome: OUTCOMES[outcome[row]],
       outcomeText: more.exhausted ? 'retries exhausted' : this.wordFor(OUTCOMES[outcome[row]]),
       name: this.nameOf(row),

@@ -25,13 +25,12 @@ const inBothForms = source => source.normalize().replace(/\P{ASCII}/gu, letter =
 
 export const isMatch = (pattern, text) => text !== undefined && pattern.test(text.normalize('NFD'));
 
-/** Explains that a search cannot find the tasks of `runs` that have not started. Returns an empty string if all have started. */
+/** Explains that a search cannot find the tasks of `runs` that have not started. Returns an empty string if the runs have completed. */
 export function describeUnlisted(runs) {
-  const isCounted = runs.every(({ ended }) => ended?.notStarted !== undefined || ended?.outcome === 'completed');
   const count = sum(runs.map(run => run.counts.notStarted));
   if (runs.some(run => run.log.isAlive && !run.ended)) return 'Inputs are not listed until their tasks start.';
-  if (!isCounted) return 'Inputs that never started are not listed.';
-  return count ? `${plural(count, 'task')} never started, and such inputs are not listed.` : '';
+  if (count) return `${plural(count, 'task')} never started, and such inputs are not listed.`;
+  return runs.every(run => run.ended?.outcome === 'completed') ? '' : 'Inputs that never started are not listed.';
 }
 
 /**

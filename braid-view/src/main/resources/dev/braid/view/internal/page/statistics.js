@@ -15,9 +15,10 @@ export const median = sorted => sorted[Math.ceil(sorted.length / 2) - 1];
 export function timesOf(runs) {
   const listed = new Float64Array(sum(runs.map(run => run.tasks.count))), merged = new Map();
   let length = 0;
-  for (const { tasks: { count, outcome, duration }, times } of runs) {
+  for (const run of runs) {
+    const { tasks: { count, outcome, duration }, times } = run;
     for (let row = 0; row < count; row++) {
-      if (outcome[row] <= FAILED) listed[length++] = duration[row];
+      if (outcome[row] <= FAILED && !run.isEarlier(row)) listed[length++] = duration[row];
     }
     for (const [bucket, tasks] of times) increase(merged, bucket, tasks);
   }
@@ -179,7 +180,7 @@ export function slowest(runs, maxTasks, wanted) {
   for (const run of runs) {
     const { count, duration, outcome } = run.tasks;
     for (let row = 0; row < count; row++) {
-      if (wanted !== undefined && outcome[row] !== wanted) continue;
+      if ((wanted !== undefined && outcome[row] !== wanted) || run.isEarlier(row)) continue;
       if (result.length === maxTasks && duration[row] <= result.at(-1).took) continue;
       const place = result.findIndex(other => other.took < duration[row]);
       result.splice(place < 0 ? result.length : place, 0, { run, row, took: duration[row] });

@@ -17,6 +17,8 @@ const STATES = {
   deadline: { tone: 'bad', word: 'Deadline exceeded' },
   interrupted: { tone: 'bad', word: 'Interrupted' },
   cancelled: { tone: 'bad', word: 'Cancelled' },
+  stopped: { tone: 'bad', word: 'Stopped' },
+  unknown: { tone: 'bad', word: 'End unknown' },
 };
 
 /** Returns a run's state as { tone, word, reason }. An unfinished run is "Running" if its log is still growing, or else "Incomplete". */
@@ -45,19 +47,24 @@ export function stateOfAll(log) {
   if (log.outermost.length === 1) return stateOf(log.first, log.isAlive);
   const runs = log.inOrder, count = test => runs.filter(test).length;
   const failed = count(hasFailed), open = count(run => !run.ended), stopped = count(isStopped);
-  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped }, 'none failed');
+  const unknown = count(run => isEndUnknown(run) && !hasFailed(run));
+  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped, 'with an unknown end': unknown }, 'none failed');
   if (open && log.silence) return { ...STATES[log.silence], reason: counts };
-  const isBad = failed || stopped || (open && !log.isAlive);
+  const isBad = failed || stopped || unknown || (open && !log.isAlive);
   return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };
 }
 
 /** Returns whether a run failed. Cancellation does not count, because it often just means that the result was no longer needed. */
 export function hasFailed(run) {
   const outcome = run.ended?.outcome;
-  return outcome === 'failed' || outcome === 'deadline' || (outcome === 'completed' && Object.values(lossesOf(run)).some(Boolean));
+  if (outcome === 'completed' || outcome === 'unknown') return Object.values(lossesOf(run)).some(Boolean);
+  return outcome === 'failed' || outcome === 'deadline';
 }
 
-const isStopped = run => run.outerRun === undefined && ['cancelled', 'interrupted'].includes(run.ended?.outcome);
+/** Returns whether a run was replayed from JSON lines that do not prove how it ended. It may have had more tasks. */
+export const isEndUnknown = run => run.ended?.outcome === 'unknown';
+
+const isStopped = run => run.outerRun === undefined && ['cancelled', 'interrupted', 'stopped'].includes(run.ended?.outcome);
 
 /** Returns the combined task counts of `runs`, and the time from the earliest start to the latest update. */
 export function totalsOf(runs) {

@@ -20,13 +20,14 @@ export function showTasks(run, found) {
   const more = (row, field) => run.more.get(row)?.[field];
   const ifAny = (field, column) => details.some(detail => field in detail) ? [column] : [];
   const ofText = (name, text) => ({ name, key: text, cell: row => middle(text(row), 200) });
+  const time = (row, micros) => run.isEarlier(row) ? '' : duration(micros);
   const tries = row => run.triesOf(row);
   const counted = sum(run.blockCounts.map(([succeeded, failed, cancelled]) => succeeded + failed + cancelled));
   taskTable.show(found?.rows ?? Array(count).keys(), [
     { name: 'Task', key: row => index[row], cell: row => taskLink({ run, row }, 'table', Math.max(30, Math.floor(innerWidth / 18))) },
     { name: 'Outcome', key: row => outcome[row], cell: row => markOf(run.task(row)), isDescending: true },
-    { name: 'Started', key: row => start[row], cell: row => duration(start[row] - run.began) },
-    { name: 'Duration', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
+    { name: 'Started', key: row => start[row], cell: row => time(row, start[row] - run.began) },
+    { name: 'Duration', key: row => took[row], cell: row => time(row, took[row]), isDescending: true },
     ...ifAny('waited', { name: 'Waited', key: row => more(row, 'waited') ?? 0, cell: row => duration(more(row, 'waited')), isDescending: true }),
     ...ifAny('queued', ofText('Queued', row => more(row, 'queued')?.reason ?? '')),
     ...ifAny('attempts', { name: 'Attempts', key: tries, cell: tries, isDescending: true }),

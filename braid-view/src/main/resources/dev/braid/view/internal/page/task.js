@@ -42,6 +42,7 @@ export function revealMark() {
 }
 
 function factsOf(task, log) {
+  if (task.isEarlier) return [['Index', task.index]];
   const values = {
     'Duration': duration(task.duration),
     'Started': clock(log.clockAt(task.start), { fractionalSecondDigits: 3 }),

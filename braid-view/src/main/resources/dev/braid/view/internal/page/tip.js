@@ -26,10 +26,10 @@ function describeBlock(run, block) {
   return `${plural(succeeded + failed + cancelled, 'task')} in ${duration(run.blocks.duration[block])}, not recorded individually${failures}`;
 }
 
-function describeTask({ name, outcome, outcomeText, duration: took, cause, message }) {
+function describeTask({ name, outcome, outcomeText, duration: took, isEarlier, cause, message }) {
   return [
     element('strong', {}, name),
-    element('p', {}, mark(outcome, outcomeText), ` ${duration(took)}`),
+    element('p', {}, mark(outcome, outcomeText), isEarlier ? '' : ` ${duration(took)}`),
     cause && titleOf(cause.kind, message).title.slice(0, 300),
   ];
 }

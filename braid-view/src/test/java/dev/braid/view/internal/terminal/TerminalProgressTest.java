@@ -10,6 +10,7 @@ import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.view.internal.model.FailureDetails;
 import dev.braid.view.internal.model.FakeProcessFailure;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
@@ -73,6 +74,42 @@ class TerminalProgressTest {
         String text = screen.toString(StandardCharsets.UTF_8);
         screen.reset();
         return text;
+    }
+
+    private static final class EarlierFailure extends Exception implements FailureDetails {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String kind() {
+            return "exit status 1";
+        }
+
+        @Override
+        public String detail() {
+            return "";
+        }
+
+        @Override
+        public boolean isEarlier() {
+            return true;
+        }
+    }
+
+    @Test
+    void a_failure_from_an_earlier_run_affects_neither_the_counts_nor_the_time_left() {
+        var recorder = new Recorder(Duration.ofDays(1), List.of(progress(ProgressForm.PRINTED)), now::get);
+        RecordedRun run = recorder.observe(new Run(1, "batch", OptionalInt.of(1), OptionalLong.of(4)));
+        run.taskStarted(new Task(run.run(), 0), "").ended(new Outcome.Failure<>(new EarlierFailure(), 1), Duration.ZERO);
+        var task = run.taskStarted(new Task(run.run(), 1), "");
+        task.begin();
+        advance(9_990);
+        task.ended(DONE, Duration.ZERO);
+
+        advance(10);
+        recorder.update();
+
+        assertThat(printed()).contains("1/3 done", "20 s left").doesNotContain("failed");
     }
 
     private record Counts(long pipeline, long read, long delivered, List<StageCounts> stages) implements PipelineProgress {}

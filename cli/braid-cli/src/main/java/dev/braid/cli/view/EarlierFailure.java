@@ -41,4 +41,9 @@ final class EarlierFailure extends Exception implements FailureDetails {
     public String command() {
         return command;
     }
+
+    @Override
+    public boolean isEarlier() {
+        return true;
+    }
 }
