@@ -1,6 +1,7 @@
 package dev.braid.cli.replay;
 
 import dev.braid.cli.console.Console;
+import dev.braid.cli.console.Signals;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.FileContent;
 import dev.braid.cli.input.TextStream;
@@ -78,14 +79,18 @@ final class StoredFile implements AutoCloseable {
         }
         return (sink, console) -> {
             try (var scratch = new ScratchSpace(console.temporaryFolder())) {
-                console.signals().onSignal(signal -> {
-                    scratch.close();
-                    console.signals().die(signal);
-                });
+                deleteOnSignal(scratch, console.signals());
                 runs.writeTo(sink, scratch);
             }
             reportLeftOut(runs, console);
         };
+    }
+
+    private static void deleteOnSignal(ScratchSpace scratch, Signals signals) {
+        signals.onSignal(signal -> {
+            scratch.close();
+            signals.die(signal);
+        });
     }
 
     private void reportLeftOut(StoredRuns runs, Console console) {
