@@ -2,35 +2,50 @@ package dev.braid.examples.kafka;
 
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.TaskConsumer;
+import dev.braid.TaskRunnable;
 import dev.braid.examples.StoppedClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.logging.Logger;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the loop against a real broker. The {@link Ledger} checks every record. */
+/** Runs the loop against a real broker, with each group protocol. The {@link Ledger} checks every record. */
+@ParameterizedClass
+@EnumSource(KafkaLoopOnBrokerTest.Protocol.class)
 class KafkaLoopOnBrokerTest {
 
     private static final int RECORDS = 120;
@@ -55,7 +70,12 @@ class KafkaLoopOnBrokerTest {
     private static final AtomicInteger TOPICS = new AtomicInteger();
     private static KafkaBroker broker;
 
+    @Parameter
+    private Protocol protocol;
+
     private Topic topic;
+    private Map<String, Object> config;
+    private Function<Map<String, Object>, Consumer<byte[], String>> newConsumer = KafkaConsumer::new;
 
     @BeforeAll
     static void startBroker(@TempDir Path directory) throws Exception {
@@ -68,9 +88,10 @@ class KafkaLoopOnBrokerTest {
     }
 
     @BeforeEach
-    void fillTopic() throws Exception {
+    void createTopic() throws Exception {
         topic = new Topic(broker, "orders-" + TOPICS.incrementAndGet());
-        topic.send(RECORDS);
+        config = topic.consumerConfig();
+        config.putAll(protocol.settings());
     }
 
     @AfterEach
@@ -78,80 +99,70 @@ class KafkaLoopOnBrokerTest {
         topic.close();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void every_record_is_handled_once_and_transactions_leave_no_lag(Protocol protocol) throws Exception {
+    @Test
+    void every_record_is_handled_once_and_transactions_leave_no_lag() throws Exception {
+        sendBacklog();
         topic.sendAborted();
 
-        consume(protocol, topic::hasNoLag, _ -> {});
+        consume(topic::hasNoLag, _ -> {});
 
         topic.ledger.assertComplete();
         assertThat(topic.ledger.replays()).isZero();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_handlers_failure_is_thrown_and_the_next_consumer_replays_its_poll(Protocol protocol) throws Exception {
+    @Test
+    void a_handlers_failure_is_thrown_and_the_next_consumer_replays_its_poll() throws Exception {
+        sendBacklog();
         var failure = new IOException("service unavailable");
 
-        assertThatThrownBy(() -> consume(protocol, topic::hasNoLag, record -> {
+        assertThatThrownBy(() -> consume(topic::hasNoLag, record -> {
             if (record.value().equals(BAD)) {
                 throw failure;
             }
         })).isSameAs(failure);
 
-        assertNextConsumerCompletes(protocol);
+        assertNextConsumerCompletes();
     }
 
-    /** Without a committed offset, Kafka's default of {@code auto.offset.reset=latest} would make the next consumer skip the poll. */
-    @ParameterizedTest
-    @EnumSource
-    void a_new_group_whose_first_poll_fails_commits_the_start_of_that_poll(Protocol protocol) throws Exception {
-        Set<Integer> partitions = ConcurrentHashMap.newKeySet();
-
-        assertThatThrownBy(() -> consume(protocol, () -> false, record -> {
-            partitions.add(record.partition());
-            throw new IOException("wrong password");
-        })).hasMessage("wrong password");
-
-        assertThat(topic.committed()).containsKeys(partitions.toArray(Integer[]::new)).values().containsOnly(0L);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void a_wakeup_does_not_hide_a_handlers_failure(Protocol protocol) throws Exception {
+    @Test
+    void a_wakeup_does_not_hide_a_handlers_failure() throws Exception {
+        sendBacklog();
         var failure = new IOException("disk full");
-        Consumer<byte[], String> consumer = topic.subscribe(protocol.settings());
+        List<Consumer<byte[], String>> consumers = new ArrayList<>();
+        newConsumer = settings -> {
+            consumers.add(new KafkaConsumer<>(settings));
+            return consumers.getFirst();
+        };
 
-        assertThatThrownBy(() -> KafkaLoop.run(consumer, () -> false, topic.ledger.recording(_ -> {
-            consumer.wakeup();
+        assertThatThrownBy(() -> consume(() -> false, _ -> {
+            consumers.getFirst().wakeup();
             throw failure;
-        }))).isSameAs(failure);
+        })).isSameAs(failure);
 
         topic.ledger.assertConsistent();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_deadline_is_thrown_and_the_next_consumer_replays_the_unfinished_poll(Protocol protocol) throws Exception {
+    @Test
+    void a_deadline_is_thrown_and_the_next_consumer_replays_the_unfinished_poll() throws Exception {
+        sendBacklog();
         var clock = new StoppedClock();
 
-        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(protocol, topic::hasNoLag, record -> {
+        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(topic::hasNoLag, record -> {
             if (record.value().equals(BAD)) {
                 clock.advance(ofHours(1));
                 new CountDownLatch(1).await();
             }
         })))).isInstanceOf(DeadlineExceededException.class);
 
-        assertNextConsumerCompletes(protocol);
+        assertNextConsumerCompletes();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_consumer_that_is_cancelled_between_polls_leaves_its_group(Protocol protocol) throws Exception {
+    @Test
+    void a_consumer_that_is_cancelled_between_polls_leaves_its_group() throws Exception {
+        sendBacklog();
         var clock = new StoppedClock();
 
-        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(protocol, () -> {
+        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(() -> {
             if (topic.hasNoLag()) {
                 clock.advance(ofHours(1));
             }
@@ -161,13 +172,13 @@ class KafkaLoopOnBrokerTest {
         assertThat(topic.members()).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_second_consumer_that_joins_during_a_poll_shares_the_work(Protocol protocol) throws Exception {
+    @Test
+    void a_second_consumer_that_joins_during_a_poll_shares_the_work() throws Exception {
+        sendBacklog();
         var stopping = new AtomicBoolean();
         var secondHandled = new AtomicInteger();
-        var second = new FutureTask<>(() -> consume(protocol, stopping::get, _ -> secondHandled.incrementAndGet()));
-        var first = new FutureTask<>(() -> consume(protocol, stopping::get, joiningAtBadRecord(second, _ -> {})));
+        var second = new FutureTask<>(() -> consume(stopping::get, _ -> secondHandled.incrementAndGet()));
+        var first = new FutureTask<>(() -> consume(stopping::get, joiningAtBadRecord(second, _ -> {})));
         Thread.ofPlatform().start(first);
         try {
             await(() -> first.isDone() || second.isDone() || (topic.hasNoLag() && topic.membersWithPartitions() == 2));
@@ -183,18 +194,158 @@ class KafkaLoopOnBrokerTest {
         assertThat(secondHandled).hasPositiveValue();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void a_failure_during_a_rebalance_is_thrown_and_the_second_consumer_takes_over(Protocol protocol) throws Exception {
+    @Test
+    void a_failure_during_a_rebalance_is_thrown_and_the_second_consumer_takes_over() throws Exception {
+        sendBacklog();
         var failure = new IOException("service unavailable");
-        var second = new FutureTask<>(() -> consume(protocol, topic::hasNoLag, _ -> {}));
+        var second = new FutureTask<>(() -> consume(topic::hasNoLag, _ -> {}));
 
-        assertThatThrownBy(() -> consume(protocol, topic::hasNoLag, joiningAtBadRecord(second, _ -> {
+        assertThatThrownBy(() -> consume(topic::hasNoLag, joiningAtBadRecord(second, _ -> {
             throw failure;
         }))).isSameAs(failure);
 
         second.get();
         topic.ledger.assertComplete();
+    }
+
+    // The tests below use Kafka's default of auto.offset.reset=latest.
+
+    /** The loop commits nothing after a failure, so the next consumer finds the same offsets as after {@code kill -9}. */
+    @Test
+    void a_new_group_whose_first_poll_fails_loses_no_record_of_any_partition() throws Exception {
+        topic.sendHistory();
+
+        assertThatThrownBy(() -> consume(whenJoined(() -> topic.sendTo(0), () -> false), _ -> {
+            topic.sendTo(1);
+            throw new IOException("wrong password");
+        })).hasMessage("wrong password").hasStackTraceContaining(topic.name + "-0@2");
+        topic.send(RECORDS);
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_new_group_that_stops_before_any_record_arrives_loses_no_later_record() throws Exception {
+        consume(whenJoined(() -> {}, () -> true), _ -> {});
+        topic.send(RECORDS);
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_failed_poll_is_not_committed_even_if_the_settings_enable_auto_commit() throws Exception {
+        config.put("enable.auto.commit", "true");
+
+        assertThatThrownBy(() -> consume(whenJoined(() -> topic.sendTo(0), () -> false), _ -> {
+            throw new IOException("wrong password");
+        })).hasMessage("wrong password");
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void records_wait_for_the_first_commit_and_are_not_skipped_if_it_fails_and_the_partitions_are_reassigned() throws Exception {
+        topic.sendHistory();
+        Queue<RuntimeException> failures = new ArrayDeque<>(List.of(new TimeoutException("no broker"), new CommitFailedException()));
+        newConsumer = settings -> new KafkaConsumer<>(settings) {
+            @Override
+            public void commitSync() {
+                if (!assignment().isEmpty() && !failures.isEmpty()) {
+                    assertThatCode(() -> topic.send(Topic.PARTITIONS)).doesNotThrowAnyException();
+                    if (protocol != Protocol.CONSUMER) {
+                        enforceRebalance(); // the default assignor revokes all partitions, which discards their positions
+                    }
+                    throw failures.remove();
+                }
+                super.commitSync();
+            }
+        };
+
+        consume(() -> failures.isEmpty() && topic.hasNoLag(), _ -> {});
+
+        topic.ledger.assertComplete();
+    }
+
+    @Test
+    void a_partition_that_is_added_while_the_loop_runs_is_read_from_its_first_record() throws Exception {
+        config.put("metadata.max.age.ms", "200");
+
+        consume(whenJoined(() -> topic.sendTo(topic.addPartition()), topic::hasNoLag), _ -> {});
+
+        topic.ledger.assertComplete();
+    }
+
+    @Test
+    void a_partition_that_is_added_while_no_consumer_runs_is_read_from_its_first_record() throws Exception {
+        consume(whenJoined(() -> {}, () -> true), _ -> {});
+        topic.sendTo(topic.addPartition());
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_group_whose_offset_is_older_than_the_log_handles_the_records_that_remain() throws Exception {
+        consume(whenJoined(() -> {}, () -> true), _ -> {});
+        topic.sendAborted();
+        topic.sendTo(0);
+        topic.deleteBefore(0, 1);
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void an_evicted_consumer_logs_its_failed_commit_and_rejoins_without_moving_its_successors_offsets() throws Exception {
+        Map<String, Object> impatient = new HashMap<>(config);
+        impatient.put("max.poll.interval.ms", "1000");
+        List<Throwable> logged = new CopyOnWriteArrayList<>();
+        var overtaken = new AtomicReference<Map<Integer, Long>>();
+        var dismissed = new AtomicBoolean();
+        var successor = new FutureTask<>(() -> consume(dismissed::get, _ -> {}));
+        Logger logger = Logger.getLogger(KafkaLoop.class.getName());
+        logger.setFilter(log -> logged.add(log.getThrown()));
+        try {
+            consume(impatient, whenJoined(() -> topic.sendTo(0), () -> {
+                if (overtaken.get() != null && !dismissed.get()) {
+                    assertThat(logged).hasAtLeastOneElementOfType(CommitFailedException.class);
+                    assertThat(topic.committed()).isEqualTo(overtaken.get());
+                    dismissed.set(true);
+                    successor.get();
+                    topic.sendTo(1); // only the evicted consumer is left to handle it
+                }
+                return dismissed.get() && topic.hasNoLag();
+            }), _ -> {
+                if (overtaken.get() == null) {
+                    await(() -> topic.members().isEmpty());
+                    topic.sendTo(0);
+                    Thread.ofPlatform().start(successor);
+                    await(topic::hasNoLag);
+                    logged.clear();
+                    overtaken.set(topic.committed());
+                }
+            });
+        } finally {
+            dismissed.set(true);
+            logger.setFilter(null);
+        }
+
+        topic.ledger.assertComplete();
+    }
+
+    private void sendBacklog() throws Exception {
+        config.put("auto.offset.reset", "earliest");
+        topic.send(RECORDS);
+    }
+
+    /** Returns a stop condition that runs {@code action} once the group has an offset for each partition, and then asks {@code rest}. */
+    private Callable<Boolean> whenJoined(TaskRunnable<Exception> action, Callable<Boolean> rest) {
+        var joined = new AtomicBoolean();
+        return () -> {
+            if (!joined.get() && topic.committed().size() == Topic.PARTITIONS) {
+                joined.set(true);
+                action.run();
+            }
+            return joined.get() && rest.call();
+        };
     }
 
     /** Returns a handler that starts {@code consumer} at the bad record, waits until the broker knows it, and then calls {@code rest}. */
@@ -209,26 +360,33 @@ class KafkaLoopOnBrokerTest {
         };
     }
 
-    private void assertNextConsumerCompletes(Protocol protocol) throws Exception {
+    private void assertNextConsumerCompletes() throws Exception {
         topic.ledger.assertConsistent();
         assertThat(topic.members()).isEmpty();
 
-        consume(protocol, topic::hasNoLag, _ -> {});
+        consume(topic::hasNoLag, _ -> {});
 
         topic.ledger.assertComplete();
         assertThat(topic.ledger.replays()).isLessThan(Topic.POLL_SIZE);
     }
 
-    private Void consume(Protocol protocol, Callable<Boolean> stopping, TaskConsumer<ConsumerRecord<byte[], String>, Exception> work)
+    private Void consume(Callable<Boolean> stopping, TaskConsumer<ConsumerRecord<byte[], String>, Exception> work) throws Exception {
+        return consume(config, stopping, work);
+    }
+
+    private Void consume(
+            Map<String, Object> settings, Callable<Boolean> stopping, TaskConsumer<ConsumerRecord<byte[], String>, Exception> work)
             throws Exception {
-        KafkaLoop.run(topic.subscribe(protocol.settings()), () -> {
-            try {
-                return stopping.call();
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        }, topic.ledger.recording(work));
+        KafkaLoop.run(settings, newConsumer, List.of(topic.name), () -> unchecked(stopping), topic.ledger.recording(work));
         return null;
+    }
+
+    private static <T> T unchecked(Callable<T> call) {
+        try {
+            return call.call();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {

@@ -20,6 +20,7 @@ import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +29,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +113,13 @@ class KafkaLoopTest {
     }
 
     @VirtualTimeTest
+    void a_long_topic_name_does_not_hide_a_failures_partition_and_offset() {
+        consumer.partition = new TopicPartition("orders" + "x".repeat(243), 0);
+
+        assertThatThrownBy(() -> consume(failingAt(2), "ab", "a")).hasStackTraceContaining("(ordersx").hasStackTraceContaining("x-0@2)");
+    }
+
+    @VirtualTimeTest
     void a_failure_to_close_does_not_hide_the_handlers_failure() {
         consumer.closeFailure = new KafkaException("failed to close");
 
@@ -117,19 +127,20 @@ class KafkaLoopTest {
     }
 
     @VirtualTimeTest
-    void a_failed_commit_is_thrown() {
-        consumer.commitFailures.add(new CommitFailedException());
+    void a_commit_that_can_never_succeed_is_thrown() {
+        consumer.commitFailures.add(new GroupAuthorizationException("not authorized"));
 
-        assertThatThrownBy(() -> consume(_ -> {}, "a", "a")).isInstanceOf(CommitFailedException.class);
+        assertThatThrownBy(() -> consume(_ -> {}, "a", "a")).isInstanceOf(GroupAuthorizationException.class);
 
         assertThat(handled).containsExactly(0L);
     }
 
     @VirtualTimeTest
     void a_commit_that_a_rebalance_or_an_outage_prevents_is_made_after_a_later_poll() throws Exception {
-        consumer.commitFailures.addAll(List.of(new RebalanceInProgressException(), new TimeoutException("no broker")));
+        consumer.commitFailures.addAll(
+                List.of(new CommitFailedException(), new RebalanceInProgressException(), new TimeoutException("no broker")));
 
-        consume(_ -> {}, "a", "", "");
+        consume(_ -> {}, "a", "", "", "");
 
         assertThat(consumer.commits).containsExactly(1L);
     }
@@ -158,7 +169,7 @@ class KafkaLoopTest {
     private void consume(TaskConsumer<ConsumerRecord<Object, String>, IOException> handler, String... polls)
             throws IOException, InterruptedException {
         consumer.schedule(polls);
-        KafkaLoop.run(consumer, () -> consumer.remainingPolls == 0, record -> {
+        KafkaLoop.run(Map.of(), _ -> consumer, List.of(), () -> consumer.remainingPolls == 0, record -> {
             handler.accept(record);
             handled.add(record.offset());
         });
@@ -175,10 +186,9 @@ class KafkaLoopTest {
     /** A consumer of one partition. */
     private static final class ScriptedConsumer extends MockConsumer<Object, String> {
 
-        private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
-
         final List<Long> commits = new ArrayList<>();
         final Queue<RuntimeException> commitFailures = new ArrayDeque<>();
+        TopicPartition partition = new TopicPartition("orders", 0);
         Function<String, Object> keyOf = key -> key.getBytes(UTF_8);
         @Nullable RuntimeException closeFailure;
         int remainingPolls;
@@ -190,24 +200,28 @@ class KafkaLoopTest {
         }
 
         void schedule(String... polls) {
-            assign(List.of(PARTITION));
-            updateBeginningOffsets(Map.of(PARTITION, 0L));
+            assign(List.of(partition));
+            updateBeginningOffsets(Map.of(partition, 0L));
             remainingPolls = polls.length;
             for (String keys : polls) {
                 schedulePollTask(() -> {
                     remainingPolls--;
                     keys.chars().mapToObj(Character::toString).forEach(key -> addRecord(
-                            new ConsumerRecord<>(PARTITION.topic(), 0, nextOffset++, key.equals("-") ? null : keyOf.apply(key), "")));
+                            new ConsumerRecord<>(partition.topic(), 0, nextOffset++, key.equals("-") ? null : keyOf.apply(key), "")));
                 });
             }
         }
+
+        /** Keeps the fixed assignment. The broker's tests cover rebalances. */
+        @Override
+        public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {}
 
         @Override
         public synchronized void commitSync() {
             if (!commitFailures.isEmpty()) {
                 throw commitFailures.remove();
             }
-            commits.add(position(PARTITION));
+            commits.add(position(partition));
         }
 
         @Override

@@ -15,7 +15,10 @@ import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Records what was sent and handled. Checks that no record is lost, no commit passes an unfinished record, and each key stays in order. */
+/**
+ * Records what was sent and handled. Checks that no record is lost, no commit passes an unfinished record, a partition has an offset before
+ * its records are handled, and each key stays in order.
+ */
 final class Ledger {
 
     private record Position(int partition, long offset) {
@@ -55,7 +58,7 @@ final class Ledger {
     TaskConsumer<ConsumerRecord<byte[], String>, Exception> recording(TaskConsumer<ConsumerRecord<byte[], String>, Exception> work) {
         return record -> {
             String key = record.key() == null ? null : new String(record.key(), UTF_8);
-            start(Position.of(record), key);
+            start(Position.of(record), key, committed.call());
             try {
                 work.accept(record);
                 finish(Position.of(record), committed.call());
@@ -65,7 +68,13 @@ final class Ledger {
         };
     }
 
-    private synchronized void start(Position record, @Nullable String key) {
+    private synchronized void start(Position record, @Nullable String key, Map<Integer, Long> offsets) {
+        if (!offsets.containsKey(record.partition)) {
+            violations.add(record + " started before its partition had a committed offset");
+        }
+        if (!sent.contains(record)) {
+            violations.add(record + " should not have been handled");
+        }
         if (key == null) {
             return;
         }

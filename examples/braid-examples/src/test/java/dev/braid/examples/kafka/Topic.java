@@ -10,15 +10,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -29,15 +31,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class Topic implements AutoCloseable {
 
     static final int POLL_SIZE = 25;
-
-    private static final int PARTITIONS = 4;
+    static final int PARTITIONS = 4;
 
     final Ledger ledger = new Ledger(this::committed);
+    final String name;
 
     private final KafkaBroker broker;
     private final Admin admin;
-    private final String name;
     private final Producer<byte[], String> producer;
+
+    /** Written by the thread that adds a partition, and read by consumers that check their lag. */
+    private volatile int partitions = PARTITIONS;
 
     Topic(KafkaBroker broker, String name) throws Exception {
         this.broker = broker;
@@ -65,26 +69,55 @@ final class Topic implements AutoCloseable {
         producer.commitTransaction();
     }
 
+    /** Commits a record without a key to one partition, which may just have been added. */
+    void sendTo(int partition) throws Exception {
+        producer.beginTransaction();
+        ledger.sent(partition, producer.send(new ProducerRecord<>(name, partition, null, "single")).get().offset(), null);
+        producer.commitTransaction();
+    }
+
+    /** Commits a record to each partition that a new group must skip under {@code auto.offset.reset=latest}. */
+    void sendHistory() throws Exception {
+        producer.beginTransaction();
+        for (int i = 0; i < PARTITIONS; i++) {
+            producer.send(new ProducerRecord<>(name, i, null, "history")).get();
+        }
+        producer.commitTransaction();
+        while (ends(IsolationLevel.READ_COMMITTED).containsValue(0L)) { // the broker writes the markers after the commit returns
+            Thread.sleep(20);
+        }
+    }
+
     void sendAborted() throws Exception {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>(name, 0, null, "aborted")).get();
         producer.abortTransaction();
     }
 
-    Consumer<byte[], String> subscribe(Map<String, String> groupSettings) {
+    /** Adds a partition, and returns its number. */
+    int addPartition() throws ExecutionException, InterruptedException {
+        admin.createPartitions(Map.of(name, NewPartitions.increaseTo(PARTITIONS + 1))).all().get();
+        partitions = PARTITIONS + 1;
+        return PARTITIONS;
+    }
+
+    /** Deletes a partition's records before {@code offset}, as retention does. */
+    void deleteBefore(int partition, long offset) throws ExecutionException, InterruptedException {
+        admin.deleteRecords(Map.of(new TopicPartition(name, partition), RecordsToDelete.beforeOffset(offset))).all().get();
+    }
+
+    /** Returns a mutable map that leaves {@code enable.auto.commit} and {@code auto.offset.reset} at Kafka's defaults. */
+    Map<String, Object> consumerConfig() {
         Map<String, Object> config = broker.clientConfig();
-        config.putAll(groupSettings);
         config.putAll(Map.of(
                 "group.id", name,
-                "enable.auto.commit", "false",
-                "auto.offset.reset", "earliest",
+                "key.deserializer", ByteArrayDeserializer.class,
+                "value.deserializer", StringDeserializer.class,
                 "isolation.level", "read_committed",
                 "fetch.max.wait.ms", "50",
                 "max.poll.records", POLL_SIZE,
                 "max.poll.interval.ms", KafkaBroker.NEVER));
-        Consumer<byte[], String> consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new StringDeserializer());
-        consumer.subscribe(List.of(name));
-        return consumer;
+        return config;
     }
 
     List<MemberDescription> members() throws ExecutionException, InterruptedException {
@@ -99,10 +132,14 @@ final class Topic implements AutoCloseable {
 
     /** Returns whether the group has committed the end of every partition, including transaction markers and aborted records. */
     boolean hasNoLag() throws ExecutionException, InterruptedException {
+        return committed().equals(ends(IsolationLevel.READ_UNCOMMITTED));
+    }
+
+    private Map<Integer, Long> ends(IsolationLevel level) throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> latest =
-                IntStream.range(0, PARTITIONS).boxed().collect(toMap(i -> new TopicPartition(name, i), _ -> OffsetSpec.latest()));
-        return committed().equals(admin.listOffsets(latest).all().get().entrySet().stream()
-                .collect(toMap(end -> end.getKey().partition(), end -> end.getValue().offset())));
+                IntStream.range(0, partitions).boxed().collect(toMap(i -> new TopicPartition(name, i), _ -> OffsetSpec.latest()));
+        return admin.listOffsets(latest, new ListOffsetsOptions(level)).all().get().entrySet().stream()
+                .collect(toMap(end -> end.getKey().partition(), end -> end.getValue().offset()));
     }
 
     Map<Integer, Long> committed() throws ExecutionException, InterruptedException {
