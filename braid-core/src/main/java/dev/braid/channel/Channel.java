@@ -28,9 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * }</pre>
  *
- * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed. A receiving task that
- * fails should not close the channel, because the failure cancels the other tasks anyway. If the task did close the channel, a sender's
- * {@link ChannelClosedException} might be recorded first and thrown instead of the original failure.
+ * <p>Call {@link #close()} only after success, because it tells the receivers that they will get every element. An unused channel need not
+ * be closed. If the senders and receivers are tasks of one scope, a task that fails should not close the channel, because the failure
+ * cancels the other tasks anyway. If it did, their {@link ChannelClosedException} might be recorded first and thrown instead of the
+ * original failure.
  *
  * @param <T> the type of the elements, which are never null
  */
@@ -115,25 +116,30 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      * Returns a new reference-counted sender. The channel closes automatically when the last of these senders is closed:
      *
      * <pre>{@code
-     * try (Sender<Page> first = pages.sender()) {        // keeps the channel open until all tasks have their senders
-     *     for (Site site : sites) {
-     *         Sender<Page> own = pages.sender();
-     *         scope.forkRun(() -> {
-     *             try (own) {
+     * try {
+     *     CRAWL.scopeRun((Scope<IOException> scope) -> {
+     *         Sender<Page> first = pages.sender(); // keeps the channel open until all tasks have their senders
+     *         for (Site site : sites) {
+     *             Sender<Page> own = pages.sender();
+     *             scope.forkRun(() -> {
      *                 crawl(site, own);
-     *             }
-     *         });
-     *     }
+     *                 own.close(); // only after success
+     *             });
+     *         }
+     *         first.close();
+     *     });
+     * } catch (Throwable e) {
+     *     pages.close(e); // for receivers outside the scope, which the failure does not cancel
+     *     throw e;
      * }
      * }</pre>
      *
      * <p>Use one sender per task. If a sender is closed while another thread is blocked in that sender's {@code send} method, the send
      * continues as long as the channel is open.
      *
-     * <p>Each task must run exactly once. A fork that is cancelled or rejected before it starts never closes its sender, so receivers
-     * outside the scope would wait forever. A retried task would find its sender already closed. After a task fails, receivers outside the
-     * scope can see a normal end of the channel. In these cases, call {@code CRAWL.forEach(sites, site -> crawl(site, pages))} instead, and
-     * then close the channel, {@linkplain #close(Throwable) with the failure} if there is one.
+     * <p>The channel stays open until every task has succeeded or the scope has thrown. If the scope can continue without a task, because
+     * it tolerates failures or your code cancels forks, call {@code CRAWL.forEach(sites, site -> crawl(site, pages))} instead, and then
+     * close the channel, {@linkplain #close(Throwable) with the failure} if there is one.
      *
      * @throws ChannelClosedException if the channel is closed
      */

@@ -42,6 +42,9 @@ public sealed interface Sender<T> extends AutoCloseable permits Channel, Counted
     /**
      * Closes this sender and the channel. A sender from {@link Channel#sender()} closes the channel only if no other such sender is still
      * open. Receivers still get all elements that were sent. Does nothing if already closed. Does not block.
+     *
+     * <p>Call this method only after success, and not from try-with-resources or a {@code finally} block. After a failure, receivers would
+     * mistake partial results for complete ones; use {@link #close(Throwable)} instead.
      */
     @Override
     void close();

@@ -19,11 +19,10 @@ public final class ChannelDirections {
 
     /** Sends the values 1 through {@code coins}, then closes the channel. */
     static void mint(int coins, Sender<Integer> out) throws InterruptedException {
-        try (out) {
-            for (int coin = 1; coin <= coins; coin++) {
-                out.send(coin);
-            }
+        for (int coin = 1; coin <= coins; coin++) {
+            out.send(coin);
         }
+        out.close();
     }
 
     /** Receives values until the channel is closed, and returns their sum. */

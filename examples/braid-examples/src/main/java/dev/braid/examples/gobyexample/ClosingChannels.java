@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Closing channels. Go's {@code close(ch)} corresponds to {@code close()}, ideally called by try-with-resources, and
- * {@code v, more := <-ch} corresponds to {@code receiveOrEmpty()}. Go panics if you send to a closed channel or close it twice. In Braid,
- * the send throws an exception, and the second close does nothing.
+ * Closing channels. Go's {@code close(ch)} corresponds to {@code close()}, and {@code v, more := <-ch} corresponds to
+ * {@code receiveOrEmpty()}. Go panics if you send to a closed channel or close it twice. In Braid, the send throws an exception, and the
+ * second close does nothing.
+ *
+ * <p>A producer closes its channel only after it has sent everything. If it fails, the scope cancels the receiver instead.
  *
  * <p>A channel can be closed with a cause, which would take a second channel in Go. It also closes automatically once every handle returned
  * by {@code sender()} is closed, which would take a WaitGroup in Go.
@@ -29,11 +31,10 @@ public final class ClosingChannels {
         Channel<String> belt = Channel.buffered(2);
         return GO.scope(scope -> {
             scope.forkRun(() -> {
-                try (belt) {
-                    for (String order : orders) {
-                        belt.send(order);
-                    }
+                for (String order : orders) {
+                    belt.send(order);
                 }
+                belt.close();
             });
             Fork<List<String>> packed = scope.fork(() -> {
                 List<String> parcels = new ArrayList<>();
@@ -60,11 +61,11 @@ public final class ClosingChannels {
                 }
                 return count;
             });
-            try (Sender<String> _ = basket.sender()) { // keeps the channel open until every picker has a sender
-                for (int i = 0; i < pickers; i++) {
-                    forkPicker(scope, applesEach, basket.sender());
-                }
+            Sender<String> first = basket.sender(); // keeps the channel open until every picker has a sender
+            for (int i = 0; i < pickers; i++) {
+                forkPicker(scope, applesEach, basket.sender());
             }
+            first.close();
             scope.join();
             return apples.get();
         });
@@ -72,11 +73,10 @@ public final class ClosingChannels {
 
     private static void forkPicker(Scope<RuntimeException> scope, int apples, Sender<String> basket) {
         scope.forkRun(() -> {
-            try (basket) {
-                for (int i = 0; i < apples; i++) {
-                    basket.send("apple");
-                }
+            for (int i = 0; i < apples; i++) {
+                basket.send("apple");
             }
+            basket.close();
         });
     }
 

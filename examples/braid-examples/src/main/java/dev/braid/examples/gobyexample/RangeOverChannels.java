@@ -38,10 +38,9 @@ public final class RangeOverChannels {
 
     private static Channel<String> queue() throws InterruptedException {
         Channel<String> queue = Channel.buffered(2);
-        try (queue) {
-            queue.send("Ada");
-            queue.send("Grace");
-        }
+        queue.send("Ada");
+        queue.send("Grace");
+        queue.close();
         return queue;
     }
 }

@@ -36,9 +36,9 @@ public final class StatefulGoroutines {
         return GO.scope(scope -> {
             scope.forkRun(() -> own(requests));
             Fork<List<String>> owners = scope.fork(() -> {
-                try (requests) {
-                    return GO.map(wishes, wish -> ask(wish, requests));
-                }
+                List<String> answers = GO.map(wishes, wish -> ask(wish, requests));
+                requests.close();
+                return answers;
             });
             scope.join();
             return owners.get();

@@ -31,11 +31,10 @@ public final class WorkerPools {
                 scope.forkRun(() -> jobs.receiveEach(shirt -> results.send(iron.apply(shirt))));
             }
             scope.forkRun(() -> {
-                try (jobs) {
-                    for (String shirt : shirts) {
-                        jobs.send(shirt);
-                    }
+                for (String shirt : shirts) {
+                    jobs.send(shirt);
                 }
+                jobs.close();
             });
             Fork<List<String>> done = scope.fork(() -> {
                 List<String> all = new ArrayList<>();

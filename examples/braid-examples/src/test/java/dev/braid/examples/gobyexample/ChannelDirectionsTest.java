@@ -1,6 +1,7 @@
 package dev.braid.examples.gobyexample;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.channel.Channel;
 import dev.braid.channel.Receiver;
@@ -17,6 +18,20 @@ class ChannelDirectionsTest {
 
         assertThat(belt).containsExactly(1, 2, 3);
         assertThat(belt.isClosed()).isTrue();
+    }
+
+    @Test
+    void a_sender_that_fails_does_not_close_the_channel() {
+        Channel<Integer> belt = Channel.rendezvous();
+        BackgroundCall<Boolean> minting = BackgroundCall.start(() -> {
+            ChannelDirections.mint(3, belt);
+            return true;
+        }).awaitWaiting();
+
+        minting.interrupt();
+
+        assertThatThrownBy(minting::join).isInstanceOf(InterruptedException.class);
+        assertThat(belt.isClosed()).isFalse();
     }
 
     @Test

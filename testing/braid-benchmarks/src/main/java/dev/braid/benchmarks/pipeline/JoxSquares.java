@@ -2,6 +2,7 @@ package dev.braid.benchmarks.pipeline;
 
 import com.softwaremill.jox.Channel;
 import com.softwaremill.jox.ChannelClosed;
+import com.softwaremill.jox.ChannelError;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -73,23 +74,25 @@ public final class JoxSquares {
         return Channel.newBufferedChannel(capacity);
     }
 
-    /**
-     * Starts a stage, and closes {@code out} afterward even if the stage fails. A failure then shows up as a wrong sum instead of hanging
-     * the downstream stages.
-     */
+    /** Starts a stage, and closes {@code out} afterward, with the stage's failure if there is one. */
     private void start(Channel<Long> out, Callable<?> stage) {
         var _ = threads.submit(() -> {
             try {
-                return stage.call();
-            } finally {
+                stage.call();
                 out.done();
+            } catch (Throwable e) {
+                out.error(e);
             }
         });
     }
 
     private static Void forEach(Channel<Long> in, ElementConsumer consumer) throws InterruptedException {
-        for (Object next = in.receiveOrClosed(); !(next instanceof ChannelClosed); next = in.receiveOrClosed()) {
+        Object next;
+        while (!((next = in.receiveOrClosed()) instanceof ChannelClosed)) {
             consumer.accept((Long) next);
+        }
+        if (next instanceof ChannelError error) {
+            throw error.toException();
         }
         return null;
     }
