@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -53,7 +54,7 @@ public final class KafkaLoop {
         Consumer<K, V> consumer = newConsumer.apply(settings);
         // An interrupted consumer may not leave its group, and its partitions would then be idle until its session timed out.
         try (Cleanup _ = () -> Context.runUnchecked(() -> Context.shielded().run(consumer::close))) {
-            var committer = new Committer(consumer, latest ? endsOfUnread(topics, consumer) : Map.of());
+            var committer = new Committer(consumer, latest ? startAtEnds(topics, consumer) : Map.of());
             consumer.subscribe(topics, committer);
             FanOut perKey = FanOut.limit(8).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
                 case null -> new Object(); // records without a key have no order, so each gets a key of its own
@@ -69,14 +70,20 @@ public final class KafkaLoop {
         }
     }
 
-    private static Map<TopicPartition, Long> endsOfUnread(List<String> topics, Consumer<?, ?> consumer) {
-        Map<TopicPartition, Long> ends = new HashMap<>();
+    /** Returns the ends of the topics that have no offsets, and commits them together, so that no partition looks newly added. */
+    private static Map<TopicPartition, OffsetAndMetadata> startAtEnds(List<String> topics, Consumer<?, ?> consumer) {
+        Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
         for (String topic : topics) {
             Set<TopicPartition> partitions = new HashSet<>();
             consumer.partitionsFor(topic).forEach(info -> partitions.add(new TopicPartition(topic, info.partition())));
             if (consumer.committed(partitions).values().stream().allMatch(Objects::isNull)) {
-                ends.putAll(consumer.endOffsets(partitions));
+                consumer.endOffsets(partitions).forEach((partition, end) -> ends.put(partition, new OffsetAndMetadata(end)));
             }
+        }
+        try {
+            consumer.commitSync(ends);
+        } catch (CommitFailedException | RebalanceInProgressException _) {
+            // The group already has members, so only a member may commit. The Committer does that when it gets a partition.
         }
         return ends;
     }
@@ -88,10 +95,10 @@ public final class KafkaLoop {
     private static final class Committer implements ConsumerRebalanceListener {
 
         private final Consumer<?, ?> consumer;
-        private final Map<TopicPartition, Long> starts;
+        private final Map<TopicPartition, OffsetAndMetadata> starts;
         private final Set<TopicPartition> paused = new HashSet<>();
 
-        Committer(Consumer<?, ?> consumer, Map<TopicPartition, Long> starts) {
+        Committer(Consumer<?, ?> consumer, Map<TopicPartition, OffsetAndMetadata> starts) {
             this.consumer = consumer;
             this.starts = starts;
         }
@@ -114,7 +121,8 @@ public final class KafkaLoop {
                 var committed = consumer.committed(paused);
                 for (TopicPartition partition : paused) {
                     if (committed.get(partition) == null) {
-                        consumer.seek(partition, Objects.requireNonNullElseGet(starts.get(partition), () -> consumer.position(partition)));
+                        long position = consumer.position(partition); // waits for the reset, or commitSync would omit the partition
+                        consumer.seek(partition, starts.getOrDefault(partition, new OffsetAndMetadata(position)));
                     }
                 }
                 consumer.commitSync();

@@ -12,6 +12,7 @@ import dev.braid.TaskRunnable;
 import dev.braid.examples.StoppedClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,11 @@ import java.util.logging.Logger;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +43,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -67,15 +70,31 @@ class KafkaLoopOnBrokerTest {
         }
     }
 
+    /** Returns from an empty poll sooner, which only shortens the tests. */
+    private static class QuickConsumer extends KafkaConsumer<byte[], String> {
+
+        QuickConsumer(Map<String, Object> settings) {
+            super(settings);
+        }
+
+        @Override
+        public ConsumerRecords<byte[], String> poll(Duration timeout) {
+            return super.poll(timeout.dividedBy(10));
+        }
+    }
+
     private static final AtomicInteger TOPICS = new AtomicInteger();
     private static KafkaBroker broker;
 
-    @Parameter
-    private Protocol protocol;
+    private final Protocol protocol;
 
     private Topic topic;
     private Map<String, Object> config;
-    private Function<Map<String, Object>, Consumer<byte[], String>> newConsumer = KafkaConsumer::new;
+    private Function<Map<String, Object>, Consumer<byte[], String>> newConsumer = QuickConsumer::new;
+
+    KafkaLoopOnBrokerTest(Protocol protocol) {
+        this.protocol = protocol;
+    }
 
     @BeforeAll
     static void startBroker(@TempDir Path directory) throws Exception {
@@ -225,9 +244,33 @@ class KafkaLoopOnBrokerTest {
     }
 
     @Test
-    void a_new_group_that_stops_before_any_record_arrives_loses_no_later_record() throws Exception {
-        consume(whenJoined(() -> {}, () -> true), _ -> {});
+    void a_new_group_that_stops_before_its_first_poll_loses_no_later_record() throws Exception {
+        consume(() -> true, _ -> {});
         topic.send(RECORDS);
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_running_group_whose_first_poll_of_another_topic_fails_loses_no_record_of_it() throws Exception {
+        topic.sendHistory();
+        var stopping = new AtomicBoolean();
+        var veteran = new FutureTask<>(() -> {
+            KafkaLoop.run(config, newConsumer, List.of("other-" + topic.name), stopping::get, _ -> {});
+            return true;
+        });
+        Thread.ofPlatform().start(veteran);
+        try {
+            await(() -> veteran.isDone() || (topic.hasGroup() && !topic.members().isEmpty()));
+
+            assertThatThrownBy(() -> consume(whenJoined(() -> topic.sendTo(0), () -> false), _ -> {
+                topic.sendTo(1);
+                throw new IOException("wrong password");
+            })).hasMessage("wrong password");
+        } finally {
+            stopping.set(true);
+        }
+        veteran.get();
 
         assertNextConsumerCompletes();
     }
@@ -235,6 +278,7 @@ class KafkaLoopOnBrokerTest {
     @Test
     void a_failed_poll_is_not_committed_even_if_the_settings_enable_auto_commit() throws Exception {
         config.put("enable.auto.commit", "true");
+        newConsumer = KafkaConsumer::new;
 
         assertThatThrownBy(() -> consume(whenJoined(() -> topic.sendTo(0), () -> false), _ -> {
             throw new IOException("wrong password");
@@ -247,7 +291,12 @@ class KafkaLoopOnBrokerTest {
     void records_wait_for_the_first_commit_and_are_not_skipped_if_it_fails_and_the_partitions_are_reassigned() throws Exception {
         topic.sendHistory();
         Queue<RuntimeException> failures = new ArrayDeque<>(List.of(new TimeoutException("no broker"), new CommitFailedException()));
-        newConsumer = settings -> new KafkaConsumer<>(settings) {
+        newConsumer = settings -> new QuickConsumer(settings) {
+            @Override
+            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+                throw new CommitFailedException(); // as if the group already had members
+            }
+
             @Override
             public void commitSync() {
                 if (!assignment().isEmpty() && !failures.isEmpty()) {
@@ -277,7 +326,7 @@ class KafkaLoopOnBrokerTest {
 
     @Test
     void a_partition_that_is_added_while_no_consumer_runs_is_read_from_its_first_record() throws Exception {
-        consume(whenJoined(() -> {}, () -> true), _ -> {});
+        consume(() -> true, _ -> {});
         topic.sendTo(topic.addPartition());
 
         assertNextConsumerCompletes();
@@ -285,7 +334,7 @@ class KafkaLoopOnBrokerTest {
 
     @Test
     void a_group_whose_offset_is_older_than_the_log_handles_the_records_that_remain() throws Exception {
-        consume(whenJoined(() -> {}, () -> true), _ -> {});
+        consume(() -> true, _ -> {});
         topic.sendAborted();
         topic.sendTo(0);
         topic.deleteBefore(0, 1);
@@ -336,11 +385,11 @@ class KafkaLoopOnBrokerTest {
         topic.send(RECORDS);
     }
 
-    /** Returns a stop condition that runs {@code action} once the group has an offset for each partition, and then asks {@code rest}. */
+    /** Returns a stop condition that runs {@code action} once the group has its partitions and offsets, and then asks {@code rest}. */
     private Callable<Boolean> whenJoined(TaskRunnable<Exception> action, Callable<Boolean> rest) {
         var joined = new AtomicBoolean();
         return () -> {
-            if (!joined.get() && topic.committed().size() == Topic.PARTITIONS) {
+            if (!joined.get() && topic.committed().size() == Topic.PARTITIONS && topic.membersWithPartitions() > 0) {
                 joined.set(true);
                 action.run();
             }

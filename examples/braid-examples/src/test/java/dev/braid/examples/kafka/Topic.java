@@ -120,6 +120,10 @@ final class Topic implements AutoCloseable {
         return config;
     }
 
+    boolean hasGroup() throws ExecutionException, InterruptedException {
+        return admin.listGroups().all().get().stream().anyMatch(group -> group.groupId().equals(name));
+    }
+
     List<MemberDescription> members() throws ExecutionException, InterruptedException {
         return admin.describeConsumerGroups(List.of(name)).all().get().values().stream()
                 .flatMap(group -> group.members().stream())
@@ -144,6 +148,7 @@ final class Topic implements AutoCloseable {
 
     Map<Integer, Long> committed() throws ExecutionException, InterruptedException {
         return admin.listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata().get().entrySet().stream()
+                .filter(next -> next.getKey().topic().equals(name))
                 .collect(toMap(next -> next.getKey().partition(), next -> next.getValue().offset()));
     }
 
