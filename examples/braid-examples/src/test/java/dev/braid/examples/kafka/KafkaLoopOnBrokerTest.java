@@ -300,6 +300,7 @@ class KafkaLoopOnBrokerTest {
             @Override
             public void commitSync() {
                 if (!assignment().isEmpty() && !failures.isEmpty()) {
+                    assertThat(paused()).isEqualTo(assignment());
                     assertThatCode(() -> topic.send(Topic.PARTITIONS)).doesNotThrowAnyException();
                     if (protocol != Protocol.CONSUMER) {
                         enforceRebalance(); // the default assignor revokes all partitions, which discards their positions
