@@ -87,9 +87,10 @@ public final class JoxSquares {
     }
 
     private static Void forEach(Channel<Long> in, ElementConsumer consumer) throws InterruptedException {
-        Object next;
-        while (!((next = in.receiveOrClosed()) instanceof ChannelClosed)) {
+        Object next = in.receiveOrClosed();
+        while (!(next instanceof ChannelClosed)) {
             consumer.accept((Long) next);
+            next = in.receiveOrClosed();
         }
         if (next instanceof ChannelError error) {
             throw error.toException();
