@@ -57,7 +57,7 @@ final class RecordFiles implements AutoCloseable {
     /** Receives the jobs that do not run again, although they failed in an earlier run. */
     interface FailureListener {
 
-        /** @param ending how the job failed, such as {@code exit status 1} */
+        /** Receives a job and how it failed, such as {@code exit status 1}. */
         void failedEarlier(Job job, String ending, Supplier<String> commandLine);
     }
 
