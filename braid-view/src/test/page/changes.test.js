@@ -36,6 +36,10 @@ test('a task that a resumed run skipped is not reported as removed', () => {
   assert.deepEqual([changes.gone, changes.isPartial], [[], true]);
 });
 
+test('an earlier failure that is named only by its number is not a new failure', () => {
+  assert.deepEqual(changesOf(logOf(runOf(1, [['c', 1, 1]])), logOf(runOf(1, [['job 2', 0, 1, { earlier: true }]]))).failing, []);
+});
+
 test('the before and after histograms share an axis, even if the runs have no tasks', () => {
   const [before, after] = histogramsAlike(changesOf(logOf(runOf(1, [['a', 1]])), logOf(runOf(1, [['a', 900]]))).times);
   assert.deepEqual([before.first, before.bars.length], [after.first, after.bars.length]);

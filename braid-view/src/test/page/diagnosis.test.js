@@ -21,7 +21,7 @@ const summary = log => {
   const { counted, usual } = analyze(log);
   return summaryOf(counted, log.isAlive, usual);
 };
-const DEADLINE = { end: { outcome: 'deadline' } };
+const DEADLINE = { end: { outcome: 'deadline', notStarted: 0 } };
 const STACK = ['java.net.SocketException: Closed by interrupt', 'java.base/sun.nio.ch.NioSocketImpl.read(NioSocketImpl.java:1)',
   'java.base/java.net.Socket$SocketInputStream.read(Socket.java:2)', 'shop.Db.ask(Db.java:9)', 'shop.Main.run(Main.java:3)'].join('\n\tat ');
 
@@ -230,6 +230,16 @@ test('a run whose end is unknown is not called completed', () => {
   assert.deepEqual(said(log, log.first), ['The end of the run is unknown: the data stops after 5 tasks']);
   assert.equal(stateOfAll(log).word, '3 runs: 1 stopped, 1 with an unknown end');
   assert.deepEqual(said(log), ['The end of 1 run is unknown: the data stops after 5 tasks']);
+});
+
+test('a run that stopped before the end of its input gives no total', () => {
+  const log = logOf(runOf(1, quick(2), { end: { outcome: 'deadline' } }), { run: 1, total: 3 });
+  assert.deepEqual(said(log), ['The deadline passed after 10 ms, with 2 tasks done']);
+  assert.match(summary(log), /2 succeeded, 1 or more not started/);
+});
+
+test('a failure whose line has left the input is mentioned instead of saying that all tasks succeeded', () => {
+  assert.deepEqual(saidOfFirst(runOf(1, quick(2)), { run: 1, withdrawn: 1 }), ['1 input that failed in an earlier run was then changed or removed']);
 });
 
 test('a stored log of a resumed run shows its earlier failure, which has no duration', () => {

@@ -25,7 +25,7 @@
  * </ul>
  *
  * <p>Failures are grouped by type, message and root cause. Grouping ignores the task's name and any numbers, IDs, paths, addresses and
- * quoted text in the message, except for HTTP status codes. Quoted text does count if it is the message itself, or a part of JSON.
+ * quoted text in the message, except for HTTP status codes. Quoted text does count if the message has no other words.
  *
  * <p>A task that was queued for at least 1 ms shows its longest wait, with the pool's state at the start of that wait: {@code 900 ms
  * waiting for database permits (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
@@ -50,7 +50,7 @@
  * <tr><td>{@code braid run} command line</td><td>{@code run}, and either {@code command} or, if that is unknown,
  *     {@code firstJob}</td></tr>
  * <tr><td>Resumed {@code braid run}</td><td>{@code run}, {@code succeededEarlier} (the number of jobs that are not listed because they
- *     succeeded in an earlier run)</td></tr>
+ *     succeeded in an earlier run) or {@code withdrawn} (the number of failed jobs whose lines have since left the input)</td></tr>
  * <tr><td>Failure cause</td><td>{@code run}, {@code cause} (ID), {@code kind}, {@code text} (optionally followed by {@code \nCaused by: }
  *     and the root cause), {@code detail}, {@code pattern} (the text with {@code …} replacing variable parts)</td></tr>
  * <tr><td>Sample of a failed element</td><td>{@code run}, {@code failedIn} (stage), {@code kind}, {@code text}, {@code note} (identifies

@@ -30,6 +30,7 @@ import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.FakeProcessFailure;
 import dev.braid.view.internal.model.Recorder;
 import dev.braid.view.internal.model.Replay;
+import dev.braid.view.internal.model.TaskTotal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -326,7 +327,7 @@ class BrowserTest {
         for (String name : List.of("1", "2")) {
             replay.addEnded(Long.parseLong(name), name, "", 0, 0, new Outcome.Success<>(name, 1), ofMillis(1));
         }
-        replay.end("unknown", "the JSON lines list 2 of 3 jobs", new Replay.Counts(2, 0, 0, 0), ofMillis(1));
+        replay.end("unknown", "the JSON lines list 2 of 3 jobs", new Replay.Counts(2, 0, 0, new TaskTotal(0, false)), ofMillis(1));
 
         ReportWriter resumed = reportWriter("resumed");
         Files.readAllLines(Path.of("src/test/page/resumed.ndjson")).forEach(line -> resumed.add(1, line));

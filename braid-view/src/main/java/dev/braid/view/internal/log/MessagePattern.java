@@ -1,6 +1,6 @@
 package dev.braid.view.internal.log;
 
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,12 +23,8 @@ final class MessagePattern {
     /** Matches the text before an HTTP status code. Status codes are not masked, because 404 and 503 are different failures. */
     private static final Pattern BEFORE_STATUS = Pattern.compile("(?i)\\b(status|http(/[0-9.]+)?|code|error|response|returned)[\\s:=\"]{1,3}$");
 
-    /**
-     * Matches at a quoted string that says what failed, instead of naming a value: a key or a value in JSON, or a phrase that concludes a
-     * line, as in {@code Error: "disk is full"}.
-     */
-    private static final Pattern QUOTED_TEXT = Pattern.compile(
-            "(?m)(?<=[{,] ?)([\"'])[\\w-]++\\1 ?:|(?<=[\"'] ?: ?)[\"']|(?<=^|: )([\"'])(?=.* )(?:(?!\\2).)*+\\2$");
+    /** Matches the start of a word, other than one of JSON's literals. */
+    private static final Pattern WORD = Pattern.compile("(?<!\\p{L})(?!true|false|null)\\p{L}");
 
     private static final String QUOTES = "\"'‘`";
     private static final Pattern STATUS = Pattern.compile("[1-5][0-9][0-9]\\.?");
@@ -42,23 +38,23 @@ final class MessagePattern {
         String text = task.isEmpty() || !message.contains(task)
                 ? message
                 : message.replaceAll("(?<![\\p{L}\\p{N}])" + Pattern.quote(task) + "(?![\\p{L}\\p{N}])", VARIABLE);
-        Matcher quotedText = QUOTED_TEXT.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
-        String pattern = mask(text, quote -> quotedText.region(quote.start(), text.length()).lookingAt());
-        // If no word is left, the quoted strings were the message.
-        return pattern.codePoints().anyMatch(Character::isLetter) ? pattern : mask(text, _ -> true);
+        String pattern = mask(text, part -> isVariable(part, text) ? VARIABLE : "$0");
+        // If no word is left, the quoted strings were the message, as in a JSON error.
+        return WORD.matcher(pattern).find() ? pattern : mask(text, part -> maskWithinQuotes(part, text));
     }
 
-    /** @param isText tests whether a quoted string is masked word by word, instead of as a whole */
-    private static String mask(String text, Predicate<MatchResult> isText) {
-        String masked = PART.matcher(text).replaceAll(part -> {
-            String word = part.group();
-            int last = word.length() - 1;
-            if (last > 0 && QUOTES.indexOf(word.charAt(0)) >= 0 && isText.test(part)) {
-                return Matcher.quoteReplacement(word.charAt(0) + mask(word.substring(1, last), _ -> false) + word.charAt(last));
-            }
-            return isVariable(part, text) ? VARIABLE : "$0";
-        });
-        return SEVERAL.matcher(masked).replaceAll(VARIABLE);
+    private static String mask(String text, Function<MatchResult, String> replacement) {
+        return SEVERAL.matcher(PART.matcher(text).replaceAll(replacement)).replaceAll(VARIABLE);
+    }
+
+    private static String maskWithinQuotes(MatchResult part, String message) {
+        String word = part.group();
+        int last = word.length() - 1;
+        if (last == 0 || QUOTES.indexOf(word.charAt(0)) < 0) {
+            return isVariable(part, message) ? VARIABLE : "$0";
+        }
+        String inner = word.substring(1, last);
+        return Matcher.quoteReplacement(word.charAt(0) + mask(inner, each -> isVariable(each, inner) ? VARIABLE : "$0") + word.charAt(last));
     }
 
     private static boolean isVariable(MatchResult part, String message) {

@@ -292,7 +292,8 @@ final class RunLines {
     /** Writes the pending batch and, if the run has finished, its outcome. */
     void end(long now) {
         merger.finish();
-        if (hasTasks()) {
+        boolean needsTotal = run.summary().filter(summary -> summary.notStarted().isEmpty()).isPresent() && run.total().count() != total;
+        if (hasTasks() || needsTotal) {
             writeTasks(now);
         }
         pipeline.takeNewSamples().forEach(this::write);

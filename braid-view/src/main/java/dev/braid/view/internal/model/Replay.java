@@ -48,12 +48,13 @@ public final class Replay {
      * @param reason the explanation of the outcome, or an empty string if there is none
      */
     public void end(String outcome, String reason, Counts counts, Duration elapsed) {
+        tasks += counts.notStarted().count();
+        OptionalLong notStarted = counts.notStarted().isFinal() ? OptionalLong.of(counts.notStarted().count()) : OptionalLong.empty();
         var summary = new Summary(
-                counts.succeeded(), counts.failed(), counts.cancelled(), OptionalLong.of(counts.notStarted()), elapsed, End.COMPLETED,
-                Optional.empty());
+                counts.succeeded(), counts.failed(), counts.cancelled(), notStarted, elapsed, End.COMPLETED, Optional.empty());
         run.end(summary, outcome, reason.isEmpty() ? null : reason);
     }
 
     /** The numbers of tasks in each final state. */
-    public record Counts(long succeeded, long failed, long cancelled, long notStarted) {}
+    public record Counts(long succeeded, long failed, long cancelled, TaskTotal notStarted) {}
 }

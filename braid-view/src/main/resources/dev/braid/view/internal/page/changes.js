@@ -20,7 +20,8 @@ export function changesOf(oldLog, newLog) {
   const isPartial = sides.flat().some(run => run.blocks.count || run.succeededEarlier);
   const [wasStopped, isStopped] = sides.map(runs => runs.some(run => run.ended?.outcome !== 'completed' || run.counts.notStarted > 0));
   const noise = Math.max(MIN_DELAY, percentiles(times[0]).p50 ?? 0);
-  const pairs = [...after].map(([name, task]) => ({ before: before.get(name), after: task }));
+  const pairs = [...after].map(([name, task]) => ({ before: before.get(name), after: task }))
+    .filter(pair => pair.before || !pair.after.run.isEarlier(pair.after.row));  // such a job may be named only by its number
   const delay = pair => tookOf(pair.after) - tookOf(pair.before);
   return {
     failing: pairs.filter(pair => outcomeOf(pair.after) === FAILED && outcomeOf(pair.before) !== FAILED),

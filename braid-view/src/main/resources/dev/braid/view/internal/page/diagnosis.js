@@ -22,6 +22,7 @@ export function diagnose(analysis) {
     describeSilence(analysis) ?? describeCutOff(analysis),
     ...isStoppedByFailure ? [...failures, slow] : [slow ?? describeStop(analysis), ...failures],
     describeUnknownEnd(analysis),
+    describeWithdrawn(analysis),
     ...describeQueues(analysis),
     describeStarved(analysis),
     describeEarlyEnd(analysis),
@@ -57,6 +58,11 @@ function describeUnknownEnd({ counted }) {
   if (!runs.length) return undefined;
   const subject = counted.length === 1 ? 'the run' : plural(runs.length, 'run');
   return [`The end of ${subject} is unknown: the data stops after ${plural(totalsOf(runs).all, 'task')}`];
+}
+
+function describeWithdrawn({ counted }) {
+  const count = sum(counted.map(run => run.withdrawn));
+  return count ? [`${plural(count, 'input')} that failed in an earlier run ${count === 1 ? 'was' : 'were'} then changed or removed`] : undefined;
 }
 
 function describeEarlier({ counted }) {
@@ -113,9 +119,11 @@ function describeStop({ scope, counted, run, log }) {
   const own = words[single?.ended?.outcome];
   if (!own && !late.length) return undefined;
   const { succeeded, failed, exhausted, all } = totalsOf(counted);
-  const done = single?.elements ? elementsOf([single]) : `${number(succeeded + failed + exhausted)} of ${plural(all, 'task')} done`;
+  const finished = succeeded + failed + exhausted;
+  const tasks = counted.some(each => each.hasUnreadInput) ? plural(finished, 'task') : `${number(finished)} of ${plural(all, 'task')}`;
+  const done = single?.elements ? elementsOf([single]) : `${tasks} done`;
   const text = own
-    ? `${own} after ${duration(single.length)}, with ${done}`
+    ? `${own}${own === words.stopped ? '' : ` after ${duration(single.length)}`}, with ${done}`  // nothing says when it was stopped
     : `The deadline passed for ${plural(late.length, 'run')}`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
   // A pipeline's own task is not worth mentioning, because it only waits for the stages.

@@ -66,6 +66,7 @@ export class Run {
   called;  // when the run was requested; a pipeline stage starts later than that
   now;  // the latest timestamp in the run's data
   total;  // the total number of tasks, if known
+  size;  // the number of tasks, if it was known from the start
   limit;  // the concurrency limit, if any
   left;  // the estimated time remaining at `now`, if known
   stage;  // a stage's pipeline ID and wait times: { pipeline, input, output, window }
@@ -89,6 +90,7 @@ export class Run {
   mergedRetries = [0, 0, 0, 0];  // counts of merged tasks: [retried, succeeded after a retry, hedged, won by the hedge]
   dropped = 0;  // the number of tasks that were only counted because recording had stalled
   succeededEarlier = 0;  // the number of jobs that a resumed `braid run` omits because they had already succeeded
+  withdrawn = 0;  // the number of jobs that it omits although they had failed, because their lines have left the input
   ended = null;  // the run's final log line, or null if the run is unfinished
   #running = new Map();  // maps the index of each running task to its row
   #hosts = [];  // lazily parsed host names, indexed by row
@@ -101,7 +103,7 @@ export class Run {
     this.began = line.began;
     this.called = line.called ?? line.began;
     this.now = line.began;
-    this.total = line.tasks;
+    this.total = this.size = line.tasks;
     this.limit = line.limit;
     [this.outerRun, this.outerTask] = listOf(line.in);
   }
@@ -122,6 +124,7 @@ export class Run {
     this.total = line.total ?? this.total;
     this.dropped = line.dropped ?? this.dropped;
     this.succeededEarlier = line.succeededEarlier ?? this.succeededEarlier;
+    this.withdrawn = line.withdrawn ?? this.withdrawn;
     if ('now' in line) this.left = line.left;
     if ('now' in line || 'end' in line) this.queues = line.queues ?? {};
     this.exhausted = line.exhausted ?? this.exhausted;
@@ -217,6 +220,11 @@ export class Run {
     // The exhausted total may include tasks whose blocks have not been written yet.
     const exhausted = Math.min(this.exhausted, counts.succeeded);
     return { ...counts, succeeded: counts.succeeded - exhausted, exhausted, all };
+  }
+
+  /** Whether the run has ended before its whole input was read, so that `counts.notStarted` is only a lower bound. */
+  get hasUnreadInput() {
+    return Boolean(this.ended) && this.ended.outcome !== 'completed' && this.ended.notStarted === undefined && this.size === undefined;
   }
 
   /** The run's name, followed by a sequence number if the name is not unique. */

@@ -29,7 +29,7 @@ export const isMatch = (pattern, text) => text !== undefined && pattern.test(tex
 export function describeUnlisted(runs) {
   const count = sum(runs.map(run => run.counts.notStarted));
   if (runs.some(run => run.log.isAlive && !run.ended)) return 'Inputs are not listed until their tasks start.';
-  if (count) return `${plural(count, 'task')} never started, and such inputs are not listed.`;
+  if (count && !runs.some(run => run.hasUnreadInput)) return `${plural(count, 'task')} never started, and such inputs are not listed.`;
   return runs.every(run => run.ended?.outcome === 'completed') ? '' : 'Inputs that never started are not listed.';
 }
 

@@ -80,7 +80,8 @@ export function summaryOf(runs, isAlive, usual) {
   const begun = { succeeded, failed, [EXHAUSTED]: exhausted, cancelled, [runs[0].wordFor('running')]: running };
   const tasks = plural(all, 'task'), took = duration(length);
   const half = usual.count < 2 ? '' : `; ${describeHalf(usual)}`;
-  if (runs.every(run => run.ended)) return `${tasks} in ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
+  const unstarted = runs.some(run => run.hasUnreadInput) ? 'or more not started' : 'not started';
+  if (runs.every(run => run.ended)) return `${tasks} in ${took}: ${listCounts({ ...begun, [unstarted]: notStarted })}${half}`;
   if (isAlive) return `${tasks}, ${took} so far: ${listCounts({ ...begun, waiting: notStarted })}${half}`;
   return `${tasks}, after ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
 }

@@ -29,11 +29,11 @@ class MessagePatternTest {
             "disk is full"                                           | "disk is full"
             'denied'                                                 | 'denied'
             {"row 17 costs $1"}                                      | {"row … costs …"}
-            Error: "can't open a.csv"                                | Error: "can't open …"
-            HTTP 400: {"ok":false,"error":"busy","id":"a7"}          | HTTP 400: {"ok":false,"error":"busy","id":"…"}
+            {"ok":false,"error":"busy","id":"a7"}                    | {"ok":false,"error":"busy","id":"…"}
             {"status": 503, "took": 404}                             | {"status": 503, "took": …}
-            failed: {'error': 'gone'}                                | failed: {'error': 'gone'}
-            For input string: "abc"                                  | For input string: …
+            No such file or directory: 'Annual report.txt'           | No such file or directory: …
+            bad row {'name': 'Bob', 'city': 'Rome'}                  | bad row {…}
+            For input string: "a b"                                  | For input string: …
             cat: 'My File': No such file                             | cat: …: No such file
             """)
     void the_variable_parts_of_a_message_are_masked(String message, String pattern) {

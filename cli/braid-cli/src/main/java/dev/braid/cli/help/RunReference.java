@@ -149,10 +149,10 @@ final class RunReference {
                     new Definition("run_start", "when the run started, which identifies it"),
                     new Definition("run_jobs", """
                             the run's number of jobs, in at most one object. The run has completed if it has that many objects and
-                            none is cancelled or skipped. It is missing if the input ends only after the last job"""),
-                    new Definition("run_outcome, run_stop_reason", """
-                            how and why the run was stopped, in the next object printed. The outcome is failed, satisfied (by --halt),
-                            deadline or cancelled""")),
+                            none is cancelled or skipped. No object has it if the input ends only after the last job"""),
+                    new Definition("run_outcome", """
+                            how the run was stopped, in the next object printed: failed, satisfied (by --halt), deadline or cancelled"""),
+                    new Definition("run_stop_reason, run_stop_time", "why and when, in the same object")),
             new Paragraph("""
                     These fields are added where they apply:"""),
             Definitions.of(

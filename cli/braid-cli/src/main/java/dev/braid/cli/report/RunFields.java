@@ -29,7 +29,7 @@ public final class RunFields {
      */
     public record Log(Bytes path, boolean isResumed) {}
 
-    private record Stop(End end, String reason) {}
+    private record Stop(End end, String reason, Instant time) {}
 
     private final String start = Instant.now().toString();
     private final Invocation invocation;
@@ -53,7 +53,7 @@ public final class RunFields {
 
     /** Records that the run was stopped, which the next line will report. */
     public void stopped(End end, String reason) {
-        stop.set(new Stop(end, reason));
+        stop.set(new Stop(end, reason, Instant.now()));
     }
 
     /** Writes the fields of a line that is being printed. */
@@ -82,6 +82,7 @@ public final class RunFields {
         Stop stopped = stop.getAndSet(null);
         json.writeStringField("run_outcome", stopped == null ? null : RecordedRun.outcomeOf(stopped.end()));
         json.writeStringField("run_stop_reason", stopped == null ? null : stopped.reason());
+        json.writeStringField("run_stop_time", stopped == null ? null : stopped.time().toString());
     }
 
     private void writeCounts(JsonGenerator json, long all) throws IOException {

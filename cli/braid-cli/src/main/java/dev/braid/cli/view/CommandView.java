@@ -30,4 +30,14 @@ public record CommandView(LineSink lines, String command) implements RunView {
             json.writeStringField(field, command);
         }));
     }
+
+    /** Adds a count, unless it is zero or negative. */
+    static void writeCount(LineSink lines, long run, String field, long count) {
+        if (count > 0) {
+            lines.add(run, JsonLine.of(json -> {
+                json.writeNumberField("run", run);
+                json.writeNumberField(field, count);
+            }));
+        }
+    }
 }

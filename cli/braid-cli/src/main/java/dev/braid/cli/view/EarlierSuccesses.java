@@ -1,6 +1,5 @@
 package dev.braid.cli.view;
 
-import dev.braid.view.internal.log.JsonLine;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
@@ -14,6 +13,8 @@ import java.util.function.LongSupplier;
  */
 public record EarlierSuccesses(LineSink lines, LongSupplier count) implements RunView {
 
+    static final String FIELD = "succeededEarlier";
+
     @Override
     public void begin(RecordedRun run) {}
 
@@ -22,15 +23,6 @@ public record EarlierSuccesses(LineSink lines, LongSupplier count) implements Ru
 
     @Override
     public void end(RecordedRun run) {
-        write(lines, run.run().id(), count.getAsLong());
-    }
-
-    static void write(LineSink lines, long run, long count) {
-        if (count > 0) {
-            lines.add(run, JsonLine.of(json -> {
-                json.writeNumberField("run", run);
-                json.writeNumberField("succeededEarlier", count);
-            }));
-        }
+        CommandView.writeCount(lines, run.run().id(), FIELD, count.getAsLong());
     }
 }

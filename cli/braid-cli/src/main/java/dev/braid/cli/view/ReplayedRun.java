@@ -6,6 +6,7 @@ import dev.braid.cli.view.StoredRunFields.Ending;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.Replay;
+import dev.braid.view.internal.model.TaskTotal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NavigableMap;
@@ -39,6 +40,7 @@ final class ReplayedRun {
     private String firstJob = "";
     private long failed;
     private long cancelled;
+    private long withdrawn;
 
     /** How many jobs succeeded but were not logged, and then failed in a later pass. */
     private long relapsed;
@@ -161,11 +163,18 @@ final class ReplayedRun {
         } else if (!firstJob.isEmpty()) {
             CommandView.write(sink, id, "firstJob", firstJob);
         }
-        EarlierSuccesses.write(sink, id, last.fields.earlierOk() - (succeeded.size() - last.succeeded));
+        CommandView.writeCount(sink, id, EarlierSuccesses.FIELD, last.fields.earlierOk() - earlierSuccesses());
+        CommandView.writeCount(sink, id, "withdrawn", withdrawn);
         long notStarted = last.skipped.stream().filter(number -> !succeeded.contains(number) && !unsuccessful.contains(number)).count();
         Ending ending = last.ending();
-        replay.end(ending.outcome(), ending.reason(), new Replay.Counts(succeeded.size() - relapsed, failed, cancelled, notStarted),
-                Duration.ofNanos(now - begin));
+        var counts = new Replay.Counts(succeeded.size() - relapsed, failed, cancelled, new TaskTotal(notStarted, last.hasAllLines()));
+        now = Math.max(now, last.fields.stopTime());
+        replay.end(ending.outcome(), ending.reason(), counts, Duration.ofNanos(now - begin));
+    }
+
+    /** Returns how many of the listed jobs succeeded before the last pass. */
+    private long earlierSuccesses() {
+        return succeeded.size() - last.succeeded;
     }
 
     /** Forwards the jobs that are still failed or cancelled after the last pass, and returns their numbers. */
@@ -175,7 +184,12 @@ final class ReplayedRun {
         last.fields.earlierFailed().forEach(stillFailed::add);
         deferred.drain(job -> {
             boolean hasSucceeded = succeeded.contains(job.number());
-            if (isFinal(job, stillFailed) && !(hasSucceeded && job.isCancelled())) {
+            if (isSuperseded(job) || (hasSucceeded && job.isCancelled())) {
+                return;
+            }
+            if (isWithdrawn(job.number(), stillFailed)) {
+                withdrawn++;
+            } else {
                 relapsed += hasSucceeded ? 1 : 0;
                 forwarded.add(job.number());
                 forward(job);
@@ -188,14 +202,18 @@ final class ReplayedRun {
         return forwarded;
     }
 
-    private boolean isFinal(StoredJob job, NumberSet stillFailed) {
-        if (job.runStart() == last.fields.start()) {
-            return true;
-        }
-        long number = job.number();
-        // If the last pass accounts for all its input but not for this job, the job's line has been repaired or removed.
-        boolean isInInput = !last.hasAllLines() || stillFailed.contains(number) || last.skipped.contains(number);
-        return !job.isCancelled() && isInInput
-                && started.tailMap(job.runStart(), false).values().stream().noneMatch(later -> later.contains(number));
+    /** Returns whether a later pass has run the job again, or was meant to because the job was cancelled. */
+    private boolean isSuperseded(StoredJob job) {
+        return (job.isCancelled() && job.runStart() < last.fields.start())
+                || started.tailMap(job.runStart(), false).values().stream().anyMatch(later -> later.contains(job.number()));
+    }
+
+    /**
+     * Returns whether a failed job's line has been repaired or removed. That is known if the last pass accounts for all its input, and that
+     * input lacks the job but has the earlier successes. Without them it is another list, which says nothing about the job.
+     */
+    private boolean isWithdrawn(long number, NumberSet stillFailed) {
+        return last.hasAllLines() && !last.listed.contains(number) && !stillFailed.contains(number)
+                && last.fields.earlierOk() >= earlierSuccesses();
     }
 }

@@ -23,6 +23,7 @@ final class StoredRunFields {
     private long[] earlierFailed = {};
     private String outcome = "";
     private String stopReason = "";
+    private long stopTime;
 
     /** Supplies the job's own command lazily, because it is rarely needed. */
     private Supplier<String> jobCommand = () -> "";
@@ -39,6 +40,7 @@ final class StoredRunFields {
             case "earlier_failed" -> earlierFailed = readNumbers(json);
             case "run_outcome" -> outcome = json.getText();
             case "run_stop_reason" -> stopReason = json.getText();
+            case "run_stop_time" -> stopTime = StoredJob.nanos(json.getText());
             default -> json.skipChildren();
         }
     }
@@ -74,6 +76,7 @@ final class StoredRunFields {
         if (!other.outcome.isEmpty()) {
             outcome = other.outcome;
             stopReason = other.stopReason;
+            stopTime = other.stopTime;
         }
     }
 
@@ -114,6 +117,11 @@ final class StoredRunFields {
     /** Returns how and why the run was stopped, if a line says so. */
     Optional<Ending> stop() {
         return outcome.isEmpty() ? Optional.empty() : Optional.of(new Ending(outcome, stopReason));
+    }
+
+    /** Returns when the run was stopped, in nanoseconds since the epoch, or 0 if no line says so. */
+    long stopTime() {
+        return stopTime;
     }
 
     /**

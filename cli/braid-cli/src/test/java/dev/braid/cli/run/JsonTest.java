@@ -23,7 +23,7 @@ class JsonTest {
 
     private static final String[] FIELDS = {
         "seq", "input", "queued", "argv", "command", "slot", "start", "end", "exit", "signal", "outcome", "stdout", "stderr", "run_command",
-        "run_start", "run_jobs", "run_outcome", "run_stop_reason"
+        "run_start", "run_jobs", "run_outcome", "run_stop_reason", "run_stop_time"
     };
 
     @TempDir

@@ -134,10 +134,20 @@ class ReportedEndTest {
     }
 
     @Test
+    void a_stopped_run_lasts_until_its_stop_rather_than_until_its_last_job() throws Exception {
+        String lines = new Command().runLine("--jsonl -j1 false ::: 1 2").out()
+                .replaceAll("\"(queued|start|end)\":\"[^\"]+\"", "\"$1\":\"2027-01-01T00:00:00Z\"")
+                .replaceAll("\"run_stop_time\":\"[^\"]+\"", "\"run_stop_time\":\"2027-01-01T00:00:03Z\"");
+
+        assertThat(reportOf(lines).text()).contains("\"end\":3000000,");
+    }
+
+    @Test
     void the_reason_is_not_guessed_if_no_line_gives_it() throws Exception {
         String lines = new Command().runLine("--jsonl -j1 false ::: 1 2").out().replaceAll(",\"run_start\".*}", "}");
 
         assertThat(reportOf(lines).ends()).containsExactly("stopped 0 1 0");
+        assertThat(reportOf(lines).text()).as("a lower bound for the jobs").contains("\"total\":2").doesNotContain("notStarted");
     }
 
     @Test

@@ -62,7 +62,15 @@ class ResumedReportTest {
 
         assertThat(report.ends()).containsExactly("completed 2 1 0");
         assertThat(report.jobs()).containsExactlyInAnyOrder("2 ok", "3 failed", "4 ok");
-        assertThat(report.text()).contains("no bad3").doesNotContain("no bad1");
+        assertThat(report.text()).contains("no bad3", "\"withdrawn\":1}").doesNotContain("no bad1");
+    }
+
+    @Test
+    void a_failure_stays_if_the_job_log_is_resumed_with_another_list() throws Exception {
+        ReportData report = reportOf(run("--resume -k " + CHECK + " ::: a bad") + run("--resume -k " + CHECK + " ::: x y"));
+
+        assertThat(report.ends()).containsExactly("completed 3 1 0");
+        assertThat(report.text()).contains("no bad");
     }
 
     @Test

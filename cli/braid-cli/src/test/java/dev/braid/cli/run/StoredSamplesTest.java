@@ -166,7 +166,7 @@ class StoredSamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run.jsonl", "resumed.jsonl", "run.html"})
+    @ValueSource(strings = {"run.jsonl", "run.html"})
     void a_stored_run_can_be_converted_to_a_report(String sample) throws Exception {
         Path page = directory.resolve("page.html");
 

@@ -37,7 +37,9 @@ class StoredRunsTest {
 
     /** Matches the final entry in a run's event log. */
     private static final Pattern END =
-            Pattern.compile("\\{\"run\":\\d+,\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+),\"notStarted\":(\\d+)}");
+            Pattern.compile("\\{\"run\":\\d+,\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+)}");
+
+    private static final Pattern TOTAL = Pattern.compile("\"total\":(\\d+)");
 
     private final ScratchSpace scratch = new ScratchSpace(Bytes.of(System.getProperty("java.io.tmpdir")));
     private final List<String> log = new ArrayList<>();
@@ -67,7 +69,17 @@ class StoredRunsTest {
 
     /** Returns the numbers of succeeded, failed, cancelled and unstarted jobs, as one string per run. */
     private List<String> counts() {
-        return log.stream().map(END::matcher).filter(end -> end.matches()).map(end -> end.replaceFirst("$1 $2 $3 $4")).toList();
+        List<String> counts = new ArrayList<>();
+        long total = 0;
+        for (String line : log) {
+            total = TOTAL.matcher(line).results().mapToLong(found -> Long.parseLong(found.group(1))).findAny().orElse(total);
+            Matcher end = END.matcher(line);
+            if (end.matches()) {
+                long started = IntStream.of(1, 2, 3).mapToLong(group -> Long.parseLong(end.group(group))).sum();
+                counts.add(end.replaceFirst("$1 $2 $3 ") + (total - started));
+            }
+        }
+        return counts;
     }
 
     private static String line(long number) {
@@ -191,7 +203,7 @@ class StoredRunsTest {
         new StoredRuns(text).writeTo(new LineSink() {
             @Override
             public void add(long run, String line) {
-                Matcher total = Pattern.compile("\"total\":(\\d+)").matcher(line);
+                Matcher total = TOTAL.matcher(line);
                 if (total.find()) {
                     waiting.add(read.get() - Integer.parseInt(total.group(1)));
                 }
