@@ -225,7 +225,8 @@ test('a log from a released version is readable, even if it is truncated at any 
 });
 
 test('a run whose end is unknown is not called completed', () => {
-  const log = logOf(runOf(1, quick(5), { end: { outcome: 'unknown' } }), runOf(2, quick(2)), runOf(3, quick(1), { end: { outcome: 'stopped' } }));
+  const log = logOf(
+    runOf(1, quick(5), { end: { outcome: 'unknown' } }), runOf(2, quick(2)), runOf(3, quick(1), { end: { outcome: 'stopped' } }));
   assert.equal(stateOf(log.first, false).word, 'End unknown');
   assert.deepEqual(said(log, log.first), ['The end of the run is unknown: the data stops after 5 tasks']);
   assert.equal(stateOfAll(log).word, '3 runs: 1 stopped, 1 with an unknown end');
@@ -239,14 +240,16 @@ test('a run that stopped before the end of its input gives no total', () => {
 });
 
 test('a failure whose line has left the input is mentioned instead of saying that all tasks succeeded', () => {
-  assert.deepEqual(saidOfFirst(runOf(1, quick(2)), { run: 1, withdrawn: 1 }), ['1 input that failed in an earlier run was then changed or removed']);
+  assert.deepEqual(saidOfFirst(runOf(1, quick(2)), { run: 1, withdrawn: 1 }),
+    ['1 input that failed in an earlier run was then changed or removed']);
 });
 
 test('a stored log of a resumed run shows its earlier failure, which has no duration', () => {
   const log = logOf(readFileSync(new URL('resumed.ndjson', import.meta.url), 'utf8'));
   assert.equal(stateOf(log.first, false).word, 'Completed, 1 failed');
   assert.deepEqual(said(log, log.first), [
-    'b failed: exit status 3 in an earlier run', '1 task was retried: busy', '2 other tasks succeeded in an earlier run, and are not listed']);
+    'b failed: exit status 3 in an earlier run', '1 task was retried: busy',
+    '2 other tasks succeeded in an earlier run, and are not listed']);
   assert.equal(analyze(log).usual.count, 1);
 });
 

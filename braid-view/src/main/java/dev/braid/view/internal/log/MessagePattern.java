@@ -21,7 +21,8 @@ final class MessagePattern {
     private static final Pattern VARIABLE_PART = Pattern.compile("^[\"'‘`]|[0-9/\\\\@]|^[a-f-]{8,}$|\\w\\.[a-z][a-z0-9]*\\.?$");
 
     /** Matches the text before an HTTP status code. Status codes are not masked, because 404 and 503 are different failures. */
-    private static final Pattern BEFORE_STATUS = Pattern.compile("(?i)\\b(status|http(/[0-9.]+)?|code|error|response|returned)[\\s:=\"]{1,3}$");
+    private static final Pattern BEFORE_STATUS =
+            Pattern.compile("(?i)\\b(status|http(/[0-9.]+)?|code|error|response|returned)[\\s:=\"]{1,3}$");
 
     /** Matches the start of a word, other than one of JSON's literals. */
     private static final Pattern WORD = Pattern.compile("(?<!\\p{L})(?!true|false|null)\\p{L}");
@@ -38,7 +39,7 @@ final class MessagePattern {
         String text = task.isEmpty() || !message.contains(task)
                 ? message
                 : message.replaceAll("(?<![\\p{L}\\p{N}])" + Pattern.quote(task) + "(?![\\p{L}\\p{N}])", VARIABLE);
-        String pattern = mask(text, part -> isVariable(part, text) ? VARIABLE : "$0");
+        String pattern = mask(text, part -> maskWhole(part, text));
         // If no word is left, the quoted strings were the message, as in a JSON error.
         return WORD.matcher(pattern).find() ? pattern : mask(text, part -> maskWithinQuotes(part, text));
     }
@@ -47,14 +48,18 @@ final class MessagePattern {
         return SEVERAL.matcher(PART.matcher(text).replaceAll(replacement)).replaceAll(VARIABLE);
     }
 
+    private static String maskWhole(MatchResult part, String message) {
+        return isVariable(part, message) ? VARIABLE : "$0";
+    }
+
     private static String maskWithinQuotes(MatchResult part, String message) {
         String word = part.group();
         int last = word.length() - 1;
         if (last == 0 || QUOTES.indexOf(word.charAt(0)) < 0) {
-            return isVariable(part, message) ? VARIABLE : "$0";
+            return maskWhole(part, message);
         }
         String inner = word.substring(1, last);
-        return Matcher.quoteReplacement(word.charAt(0) + mask(inner, each -> isVariable(each, inner) ? VARIABLE : "$0") + word.charAt(last));
+        return Matcher.quoteReplacement(word.charAt(0) + mask(inner, each -> maskWhole(each, inner)) + word.charAt(last));
     }
 
     private static boolean isVariable(MatchResult part, String message) {

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of a recorded task, which lies within the task's time span. The attempt's thread writes the fields. While the task is running,
- * the recorder reads only what {@link #hasBegun} and {@link #isSettled} have published.
+ * One attempt of a recorded task, which lies within the task's time span. The attempt's thread writes the fields. While the task is
+ * running, the recorder reads only what {@link #hasBegun} and {@link #isSettled} have published.
  */
 public final class RecordedAttempt implements OfAttempt {
 

@@ -62,7 +62,8 @@ function describeUnknownEnd({ counted }) {
 
 function describeWithdrawn({ counted }) {
   const count = sum(counted.map(run => run.withdrawn));
-  return count ? [`${plural(count, 'input')} that failed in an earlier run ${count === 1 ? 'was' : 'were'} then changed or removed`] : undefined;
+  if (!count) return undefined;
+  return [`${plural(count, 'input')} that failed in an earlier run ${count === 1 ? 'was' : 'were'} then changed or removed`];
 }
 
 function describeEarlier({ counted }) {

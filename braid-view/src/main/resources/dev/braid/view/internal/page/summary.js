@@ -48,7 +48,8 @@ export function stateOfAll(log) {
   const runs = log.inOrder, count = test => runs.filter(test).length;
   const failed = count(hasFailed), open = count(run => !run.ended), stopped = count(isStopped);
   const unknown = count(run => isEndUnknown(run) && !hasFailed(run));
-  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped, 'with an unknown end': unknown }, 'none failed');
+  const counts = listCounts(
+    { failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped, 'with an unknown end': unknown }, 'none failed');
   if (open && log.silence) return { ...STATES[log.silence], reason: counts };
   const isBad = failed || stopped || unknown || (open && !log.isAlive);
   return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };

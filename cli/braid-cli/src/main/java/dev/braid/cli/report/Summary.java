@@ -65,7 +65,8 @@ public final class Summary {
 
     /** Returns the summary as data for a trace. */
     public EndedRun toEndedRun(
-            int status, Observer.End end, Observer.End reportedEnd, String reason, String redactedReason, Optional<JobResult> decisiveFailure) {
+            int status, Observer.End end, Observer.End reportedEnd, String reason, String redactedReason,
+            Optional<JobResult> decisiveFailure) {
         Tally.Counts counts = tally.counts();
         OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.jobCount() - counts.started()) : OptionalLong.empty();
         return new EndedRun(

@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param decisiveFailure the failure that stopped the run, if one did
  */
 record RunResult(
-        int exitStatus, End end, End reportedEnd, String reason, String redactedReason, String detail, Optional<JobResult> decisiveFailure) {
+        int exitStatus, End end, End reportedEnd, String reason, String redactedReason, String detail,
+        Optional<JobResult> decisiveFailure) {
 
     /** Creates a result whose reason quotes neither the input nor the command. */
     private RunResult(int exitStatus, End end, String reason, String detail, Optional<JobResult> decisiveFailure) {
@@ -98,7 +99,8 @@ record RunResult(
         return failure instanceof TruncatedInputException truncation && truncation.isAfterQuit()
                 ? bySignal(Signal.QUIT, reason)
                 : new RunResult(
-                        ExitStatus.FAILED, End.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
+                        ExitStatus.FAILED, End.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "",
+                        Optional.empty());
     }
 
     /** Returns this result, updated with an error that occurred while the remaining output was being printed. */

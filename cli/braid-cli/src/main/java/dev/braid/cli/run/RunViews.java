@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Manages the views of a run: terminal progress, the {@code --report} and {@code --trace} files, and the live dashboard. */
 final class RunViews implements AutoCloseable {
@@ -124,8 +125,8 @@ final class RunViews implements AutoCloseable {
         if (views.isEmpty()) {
             return trace;
         }
-        var recording = new RecordingTrace(
-                trace, views, () -> new TaskTotal(input.jobCount() + earlier.skippedFailures(), input.isCountFinal()), earlier::skippedFailures);
+        Supplier<TaskTotal> total = () -> new TaskTotal(input.jobCount() + earlier.skippedFailures(), input.isCountFinal());
+        var recording = new RecordingTrace(trace, views, total, earlier::skippedFailures);
         files.onEarlierFailure(recording::failedEarlier);
         recorded = Optional.of(recording);
         return recording;

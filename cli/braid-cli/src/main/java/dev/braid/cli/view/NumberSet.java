@@ -29,7 +29,8 @@ final class NumberSet {
     }
 
     LongStream stream() {
-        return pages.entrySet().stream().flatMapToLong(page -> page.getValue().stream().mapToLong(bit -> page.getKey() * PAGE_LENGTH + bit));
+        return pages.entrySet().stream()
+                .flatMapToLong(page -> page.getValue().stream().mapToLong(bit -> page.getKey() * PAGE_LENGTH + bit));
     }
 
     long size() {

@@ -106,7 +106,8 @@ final class ReplayedRun {
         this.now = begin;
         this.firstStart = first.isResumed() ? Long.MIN_VALUE : first.start();
         this.last = new Pass(first);
-        this.replay = new Replay(log.withClock(() -> now), new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty()), begin);
+        var run = new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty());
+        this.replay = new Replay(log.withClock(() -> now), run, begin);
     }
 
     /** Returns whether a line with the same job log, or else with the same start time, belongs to this run. */

@@ -146,7 +146,8 @@ class ResumedReportTest {
 
     @Test
     void failures_with_much_output_are_kept_without_leaving_a_temporary_file() throws Exception {
-        ReportData report = reportOf(run("-k 'seq 20000; exit {}' ::: 1 2 3") + run("--resume-failed -k 'seq 20000; test {} = 2' ::: 1 2 3"));
+        ReportData report = reportOf(
+                run("-k 'seq 20000; exit {}' ::: 1 2 3") + run("--resume-failed -k 'seq 20000; test {} = 2' ::: 1 2 3"));
 
         assertThat(report.jobs()).containsExactlyInAnyOrder("1 failed", "2 ok", "3 failed");
         assertThat(report.text()).contains("19999\\n20000");

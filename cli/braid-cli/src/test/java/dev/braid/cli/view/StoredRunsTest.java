@@ -181,7 +181,8 @@ class StoredRunsTest {
     void an_endless_array_is_refused(String start) {
         Iterator<String> texts = Stream.concat(Stream.of(line(1), start), Stream.generate(() -> "\"a\",".repeat(1_000))).iterator();
 
-        assertThatThrownBy(() -> new StoredRuns(textOf(texts::next)).writeTo(sink, scratch)).hasMessageStartingWith("line 2 has more than 32 MB");
+        assertThatThrownBy(() -> new StoredRuns(textOf(texts::next)).writeTo(sink, scratch))
+                .hasMessageStartingWith("line 2 has more than 32 MB");
     }
 
     @Test
