@@ -10,13 +10,17 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.command.ActiveMQMessage;
+import org.apache.activemq.util.URISupport;
 
 /**
  * Connects a {@link QueueConsumer} to an ActiveMQ Classic queue of text messages. Bad messages, and those without readable text, are
@@ -36,8 +40,8 @@ public final class ActiveMqBroker implements QueueConsumer.Broker {
     private final AtomicLong lastId = new AtomicLong();
 
     /** Opens a connection, and subscribes to {@code queue}. */
-    public ActiveMqBroker(ActiveMQConnectionFactory factory, String queue) {
-        connection = factory.createContext(INDIVIDUAL_ACKNOWLEDGE);
+    public ActiveMqBroker(ActiveMQConnectionFactory factory, String queue) throws URISyntaxException {
+        connection = withoutReconnecting(factory).createContext(INDIVIDUAL_ACKNOWLEDGE);
         try {
             consumer = connection.createConsumer(connection.createQueue(queue));
         } catch (RuntimeException e) {
@@ -78,8 +82,9 @@ public final class ActiveMqBroker implements QueueConsumer.Broker {
     public void deadLetter(Message message) throws IOException {
         ActiveMQMessage bad = requireNonNull(unacknowledged.get(message.id()));
         bad.setOriginalDestination(bad.getDestination());
+        bad.setProperty("originalMessageId", bad.getJMSMessageID()); // sending assigns a new ID
         try (JMSContext session = connection.createContext(JMSContext.SESSION_TRANSACTED)) { // threads must not share a sending session
-            session.createProducer().send(session.createQueue("ActiveMQ.DLQ"), bad);
+            session.createProducer().setPriority(bad.getPriority()).send(session.createQueue("ActiveMQ.DLQ"), bad);
             session.commit(); // waits for the broker, even if the factory sends asynchronously
         }
         acknowledge(message);
@@ -88,5 +93,18 @@ public final class ActiveMqBroker implements QueueConsumer.Broker {
     @Override
     public void close() {
         connection.close();
+    }
+
+    /** A {@code failover:} connection would hide an outage, block sends until it is over, and dead-letter the redelivered messages. */
+    private static ActiveMQConnectionFactory withoutReconnecting(ActiveMQConnectionFactory factory) throws URISyntaxException {
+        ActiveMQConnectionFactory copy = factory.copy();
+        if (factory.getBrokerURL().startsWith("failover:")) {
+            URISupport.CompositeData url = URISupport.parseComposite(new URI(factory.getBrokerURL()));
+            Map<String, String> options = new HashMap<>(url.getParameters());
+            options.put("maxReconnectAttempts", "0");
+            copy.setBrokerURL(URISupport.createRemainingURI(url.toURI(), options).toString());
+            copy.setCheckForDuplicates(false); // a cluster can still move the connection to another broker
+        }
+        return copy;
     }
 }

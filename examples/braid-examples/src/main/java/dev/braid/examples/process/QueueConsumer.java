@@ -57,7 +57,10 @@ public final class QueueConsumer {
          */
         void acknowledge(Message message) throws IOException;
 
-        /** Copies this message to a dead-letter queue, and acknowledges the original once the broker has stored the copy. */
+        /**
+         * Copies this message to a dead-letter queue, and acknowledges the original once the broker has stored the copy. If that happens
+         * in the background, {@link #poll} reports a failure.
+         */
         void deadLetter(Message message) throws IOException, InterruptedException;
 
         /**

@@ -1,9 +1,13 @@
 package dev.braid.examples.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.CancelledException;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSRuntimeException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerFilter;
@@ -18,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the consumer on a real ActiveMQ. */
 class ActiveMqBrokerTest extends BrokerSpec {
@@ -26,6 +32,7 @@ class ActiveMqBrokerTest extends BrokerSpec {
     private static final ActiveMQQueue DEAD = new ActiveMQQueue("ActiveMQ.DLQ");
 
     private ActiveMqServer server;
+    private String urlFormat = "%s";
 
     @BeforeEach
     void startServer(@TempDir Path directory) throws Exception {
@@ -73,9 +80,61 @@ class ActiveMqBrokerTest extends BrokerSpec {
         assertThat(stored).containsExactly("1");
     }
 
+    @Test
+    void a_dead_letter_keeps_its_priority_and_records_its_original_ID() throws Exception {
+        var bad = new ActiveMQTextMessage();
+        bad.setText(BAD);
+        try (JMSContext connection = new ActiveMQConnectionFactory(server.url).createContext()) {
+            connection.createProducer().setPriority(7).send(QUEUE, bad);
+        }
+
+        try (var consumer = new Running(BrokerSpec::rejectBad, this::store)) {
+            consumer.await(() -> consumer.settled.get() == 1);
+        }
+
+        jakarta.jms.Message dead = server.drain(DEAD).getFirst();
+        assertThat(dead.getJMSPriority()).isEqualTo(7);
+        assertThat(dead.getStringProperty("originalMessageId")).isNotNull().isEqualTo(bad.getJMSMessageID());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover://%s", "failover:(%s)", "failover:(%s)?maxReconnectAttempts=-1&jms.prefetchPolicy.all=500"})
+    void with_failover_a_lost_connection_stops_the_consumer_and_no_healthy_message_becomes_a_dead_letter(String format) throws Exception {
+        urlFormat = format;
+        send(ALL);
+
+        try (var consumer = new Running(message -> message.body().equals(BAD) ? fail(message) : accept(message), this::store)) {
+            consumer.advanceUntil(() -> consumer.settled.get() == HEALTHY.size());
+            disconnectConsumer();
+
+            assertThat(consumer.failure()).isInstanceOf(CancelledException.class).cause().hasStackTraceContaining("Broker.poll");
+        }
+
+        assertThat(remaining()).contains(BAD);
+        assertThat(deadLetters()).isEmpty();
+    }
+
+    @Test
+    void with_failover_no_call_waits_for_a_stopped_broker_so_a_shutdown_can_finish() throws Exception {
+        urlFormat = "failover://%s";
+        send(List.of(BAD));
+        QueueConsumer.Broker broker = connect();
+        QueueConsumer.Message bad = broker.poll(Duration.ofHours(1)).orElseThrow();
+
+        server.broker.stop();
+
+        assertThatThrownBy(() -> broker.deadLetter(bad)).isInstanceOf(JMSRuntimeException.class);
+        assertThatThrownBy(() -> broker.poll(Duration.ofHours(1))).isInstanceOf(JMSRuntimeException.class);
+        try {
+            broker.close();
+        } catch (JMSRuntimeException _) {
+            // Closing may report the failure again.
+        }
+    }
+
     @Override
-    QueueConsumer.Broker connect() {
-        return new ActiveMqBroker(new ActiveMQConnectionFactory(server.url), QUEUE.getPhysicalName());
+    QueueConsumer.Broker connect() throws Exception {
+        return new ActiveMqBroker(new ActiveMQConnectionFactory(urlFormat.formatted(server.url)), QUEUE.getPhysicalName());
     }
 
     @Override

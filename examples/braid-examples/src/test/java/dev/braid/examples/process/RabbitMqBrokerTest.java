@@ -11,6 +11,7 @@ import com.rabbitmq.client.MessageProperties;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the consumer on a quorum queue of a real RabbitMQ 4. */
 class RabbitMqBrokerTest extends BrokerSpec {
@@ -69,9 +72,70 @@ class RabbitMqBrokerTest extends BrokerSpec {
         assertThat(remaining()).containsOnly(BAD);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void runs_that_stop_at_once_lose_no_message(int polls) throws Exception {
+        send(ALL.subList(0, 100));
+
+        for (int restart = 0; restart < 25; restart++) {
+            QueueConsumer.Broker broker = connect();
+            for (int i = 0; i < polls; i++) {
+                broker.poll(Duration.ofMillis(200));
+            }
+            broker.close();
+        }
+
+        assertThat(remaining()).hasSameElementsAs(ALL.subList(0, 100));
+    }
+
+    @Test
+    void during_a_memory_alarm_a_bad_message_waits_while_the_others_are_stored() throws Exception {
+        send(ALL);
+        SERVER.limitMemory("0");
+
+        try (var consumer = new Running(BrokerSpec::accept, batch -> store(batch.stream().map(r -> rejectBad(r.message())).toList()))) {
+            try {
+                consumer.advanceUntil(() -> consumer.settled.get() == ALL.size());
+            } finally {
+                SERVER.limitMemory("0.6");
+            }
+            consumer.await(() -> admin.messageCount(queue + ".dead") > 0);
+        }
+
+        assertThat(stored).containsExactlyInAnyOrderElementsOf(HEALTHY);
+        assertThat(deadLetters()).containsExactly(BAD);
+        assertThat(remaining()).isEmpty();
+    }
+
+    @Test
+    void during_a_memory_alarm_messages_that_need_a_fresh_copy_are_stored_and_the_consumer_can_be_cancelled() throws Exception {
+        send(ALL);
+        for (int restart = 0; restart < 10; restart++) {
+            try (Channel other = admin.getConnection().createChannel()) {
+                for (int i = 0; i < 30; i++) {
+                    other.basicGet(queue, false);
+                }
+            }
+            while (waiting() < ALL.size()) {
+                Thread.sleep(10);
+            }
+        }
+        SERVER.limitMemory("0");
+
+        try (var consumer = new Running(BrokerSpec::rejectBad, this::store)) {
+            consumer.advanceUntil(() -> consumer.settled.get() == ALL.size());
+        } finally {
+            SERVER.limitMemory("0.6");
+        }
+
+        assertThat(stored).containsExactlyInAnyOrderElementsOf(HEALTHY);
+        assertThat(remaining()).contains(BAD);
+    }
+
     @Test
     void deleting_the_queue_stops_the_consumer() throws Exception {
         try (var consumer = new Running(BrokerSpec::accept, this::store)) {
+            consumer.await(() -> admin.consumerCount(queue) > 0);
             admin.queueDelete(queue);
 
             assertThat(consumer.failure()).hasStackTraceContaining("cancelled the subscription");

@@ -1,5 +1,6 @@
 package dev.braid.examples.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.rabbitmq.client.ConnectionFactory;
@@ -21,6 +22,7 @@ final class RabbitMqServer implements AutoCloseable {
 
     private final List<String> ports = FreeAddresses.find(3).stream().map(address -> address.replace("127.0.0.1:", "")).toList();
     private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private final ProcessBuilder command = new ProcessBuilder();
 
     /** Starts the server, and waits until it accepts connections. Skips the test unless conda-forge's package is on the PATH. */
     void start(Path directory) throws IOException, InterruptedException {
@@ -29,8 +31,7 @@ final class RabbitMqServer implements AutoCloseable {
                 .findFirst().orElseGet(() -> abort("needs RabbitMQ 4, with rabbitmq-server and epmd in one directory on the PATH"));
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         Path log = directory.resolve("log");
-        var command = new ProcessBuilder().directory(directory.toFile())
-                .redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
+        command.directory(directory.toFile()).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
         command.environment().clear();
         command.environment().putAll(Map.ofEntries(
                 Map.entry("PATH", bin + File.pathSeparator + System.getenv("PATH")),
@@ -68,6 +69,12 @@ final class RabbitMqServer implements AutoCloseable {
         factory.setHost("127.0.0.1");
         factory.setPort(Integer.parseInt(ports.getFirst()));
         return factory;
+    }
+
+    /** Sets the fraction of the machine's memory above which the server raises an alarm, and blocks connections that publish. */
+    void limitMemory(String fraction) throws IOException, InterruptedException {
+        String control = Path.of(command.command().getFirst()).resolveSibling("rabbitmqctl").toString();
+        assertThat(command.command(control, "set_vm_memory_high_watermark", fraction).start().waitFor()).isZero();
     }
 
     @Override
