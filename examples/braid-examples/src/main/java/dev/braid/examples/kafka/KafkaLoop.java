@@ -1,11 +1,15 @@
 package dev.braid.examples.kafka;
 
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.TaskConsumer;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,11 +26,16 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** A Kafka poll loop that handles different keys concurrently, each key in order, and every record at least once. */
 public final class KafkaLoop {
+
+    /** Limits each request at startup, so that the loop checks {@code stopping} during an outage. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(3);
 
     private KafkaLoop() {}
 
@@ -38,24 +47,30 @@ public final class KafkaLoop {
      * <p>Auto-commit is always off, because it would commit a failed poll. {@code auto.offset.reset=latest} applies only to a topic for
      * which the group has no offsets. Otherwise, the loop uses {@code earliest}, so that it does not skip an added partition's records.
      *
-     * @param config the consumer's settings. Choose {@code max.poll.records} so that a poll finishes within {@code max.poll.interval.ms}
+     * @param config the consumer's settings, as a map or {@code Properties}. Choose {@code max.poll.records} so that a poll finishes within
+     *     {@code max.poll.interval.ms}
      * @param newConsumer creates the consumer from the settings that it is given, as {@code KafkaConsumer::new} does
      * @param stopping checked between polls. To abandon the poll in progress, cancel the context instead
      * @param handler handles one record. For retries and timeouts, make a nested call with its own policy
-     * @throws X the handler's first failure
+     * @throws X the handler's first failure, with a suppressed exception that names the record's topic, partition and offset
      */
     public static <K, V, X extends Exception> void run(
-            Map<String, ?> config, Function<Map<String, Object>, Consumer<K, V>> newConsumer, List<String> topics,
+            Map<?, ?> config, Function<Map<String, Object>, Consumer<K, V>> newConsumer, List<String> topics,
             BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler) throws X, InterruptedException {
-        Map<String, Object> settings = new HashMap<>(config);
+        Map<String, Object> settings = new AbstractConfig(new ConfigDef(), config, false).originals(); // keeps the defaults of Properties
+        String reset = Objects.toString(settings.get("auto.offset.reset"), "latest").trim();
+        settings.put("auto.offset.reset", reset.equals("latest") ? "earliest" : reset);
         settings.put("enable.auto.commit", false);
-        settings.putIfAbsent("auto.offset.reset", "latest");
-        boolean latest = settings.replace("auto.offset.reset", "latest", "earliest");
         Consumer<K, V> consumer = newConsumer.apply(settings);
         // An interrupted consumer may not leave its group, and its partitions would then be idle until its session timed out.
         try (Cleanup _ = () -> Context.runUnchecked(() -> Context.shielded().run(consumer::close))) {
-            var committer = new Committer(consumer, latest ? startAtEnds(topics, consumer) : Map.of());
-            consumer.subscribe(topics, committer);
+            var committer = new Committer(consumer, reset);
+            while (!committer.subscribe(topics)) {
+                Context.current().throwIfCancelled();
+                if (stopping.getAsBoolean()) {
+                    return;
+                }
+            }
             FanOut perKey = FanOut.limit(8).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
                 case null -> new Object(); // records without a key have no order, so each gets a key of its own
                 case byte[] bytes -> ByteBuffer.wrap(bytes);
@@ -64,28 +79,21 @@ public final class KafkaLoop {
             while (!stopping.getAsBoolean()) {
                 List<ConsumerRecord<K, V>> records = new ArrayList<>();
                 consumer.poll(Duration.ofSeconds(1)).forEach(records::add);
-                perKey.forEach(records, handler);
+                perKey.forEach(records, record -> handle(record, handler));
                 committer.commit(); // even an empty poll can pass transaction markers
             }
         }
     }
 
-    /** Returns the ends of the topics that have no offsets, and commits them together, so that no partition looks newly added. */
-    private static Map<TopicPartition, OffsetAndMetadata> startAtEnds(List<String> topics, Consumer<?, ?> consumer) {
-        Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
-        for (String topic : topics) {
-            Set<TopicPartition> partitions = new HashSet<>();
-            consumer.partitionsFor(topic).forEach(info -> partitions.add(new TopicPartition(topic, info.partition())));
-            if (consumer.committed(partitions).values().stream().allMatch(Objects::isNull)) {
-                consumer.endOffsets(partitions).forEach((partition, end) -> ends.put(partition, new OffsetAndMetadata(end)));
-            }
-        }
+    /** Names the record in full, because Braid's messages show only 80 characters of a task's name. */
+    private static <K, V, X extends Exception> void handle(ConsumerRecord<K, V> record, TaskConsumer<ConsumerRecord<K, V>, X> handler)
+            throws X, InterruptedException {
         try {
-            consumer.commitSync(ends);
-        } catch (CommitFailedException | RebalanceInProgressException _) {
-            // The group already has members, so only a member may commit. The Committer does that when it gets a partition.
+            handler.accept(record);
+        } catch (Throwable e) {
+            e.addSuppressed(new Exception("while handling %s-%s@%s".formatted(record.topic(), record.partition(), record.offset())));
+            throw e;
         }
-        return ends;
     }
 
     /**
@@ -95,12 +103,56 @@ public final class KafkaLoop {
     private static final class Committer implements ConsumerRebalanceListener {
 
         private final Consumer<?, ?> consumer;
-        private final Map<TopicPartition, OffsetAndMetadata> starts;
+        private final String reset;
+        private final Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
         private final Set<TopicPartition> paused = new HashSet<>();
 
-        Committer(Consumer<?, ?> consumer, Map<TopicPartition, OffsetAndMetadata> starts) {
+        Committer(Consumer<?, ?> consumer, String reset) {
             this.consumer = consumer;
-            this.starts = starts;
+            this.reset = reset;
+        }
+
+        /** Commits the starts together, so that no partition looks newly added, and subscribes. Returns false during an outage. */
+        boolean subscribe(List<String> topics) {
+            if (reset.equals("none")) {
+                consumer.subscribe(topics); // poll throws if a partition has no offset
+                return true;
+            }
+            try {
+                starts.clear();
+                topics.forEach(this::findStarts);
+            } catch (RetriableException e) {
+                warn("Could not read the offsets; retrying", e);
+                return false;
+            }
+            try {
+                consumer.commitSync(starts, STARTUP_TIMEOUT);
+            } catch (CommitFailedException | RebalanceInProgressException | RetriableException _) {
+                // If the group already has members, only a member may commit. In any case, commit() tries again after the assignment.
+            }
+            consumer.subscribe(topics, this);
+            return true;
+        }
+
+        private void findStarts(String topic) {
+            Set<TopicPartition> partitions = consumer.partitionsFor(topic, STARTUP_TIMEOUT).stream()
+                    .map(info -> new TopicPartition(topic, info.partition()))
+                    .collect(toSet());
+            Map<TopicPartition, Long> offsets = new HashMap<>(consumer.endOffsets(toReset(partitions), STARTUP_TIMEOUT));
+            if (reset.startsWith("by_duration:")) {
+                long since = Instant.now().minus(Duration.parse(reset.substring("by_duration:".length()))).toEpochMilli();
+                var recent = consumer.offsetsForTimes(offsets.keySet().stream().collect(toMap(p -> p, _ -> since)), STARTUP_TIMEOUT);
+                offsets.replaceAll((partition, end) -> recent.get(partition) == null ? end : recent.get(partition).offset());
+            }
+            offsets.keySet().retainAll(toReset(partitions)); // another member may have committed an earlier start in the meantime
+            offsets.forEach((partition, offset) -> starts.put(partition, new OffsetAndMetadata(offset)));
+        }
+
+        /** Returns those of a topic's partitions that start at a point in time, instead of at their offset or their beginning. */
+        private Set<TopicPartition> toReset(Set<TopicPartition> partitions) {
+            var committed = consumer.committed(partitions, STARTUP_TIMEOUT);
+            Set<TopicPartition> missing = partitions.stream().filter(partition -> committed.get(partition) == null).collect(toSet());
+            return reset.startsWith("by_duration:") || (reset.equals("latest") && missing.equals(partitions)) ? missing : Set.of();
         }
 
         @Override
@@ -121,16 +173,20 @@ public final class KafkaLoop {
                 var committed = consumer.committed(paused);
                 for (TopicPartition partition : paused) {
                     if (committed.get(partition) == null) {
-                        long position = consumer.position(partition); // waits for the reset, or commitSync would omit the partition
-                        consumer.seek(partition, starts.getOrDefault(partition, new OffsetAndMetadata(position)));
+                        // Asking for the position could block all partitions. If offset 0 has been deleted, Kafka resets the position.
+                        consumer.seek(partition, starts.getOrDefault(partition, new OffsetAndMetadata(0)));
                     }
                 }
                 consumer.commitSync();
                 consumer.resume(paused);
                 paused.clear();
             } catch (CommitFailedException | RebalanceInProgressException | RetriableException e) {
-                System.getLogger(KafkaLoop.class.getName()).log(Level.WARNING, "Could not commit; records may be delivered again", e);
+                warn("Could not commit; records may be delivered again", e);
             }
+        }
+
+        private static void warn(String message, Exception e) {
+            System.getLogger(KafkaLoop.class.getName()).log(Level.WARNING, message, e);
         }
     }
 

@@ -10,15 +10,19 @@ import dev.braid.FanOut;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskRunnable;
 import dev.braid.examples.StoppedClock;
+import dev.braid.fixtures.members.FreeAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -34,8 +38,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +77,7 @@ class KafkaLoopOnBrokerTest {
         }
     }
 
-    /** Returns from an empty poll sooner, which only shortens the tests. */
+    /** Returns from an empty poll sooner, to shorten the tests, and ignores the startup timeout, which a slow machine could exceed. */
     private static class QuickConsumer extends KafkaConsumer<byte[], String> {
 
         QuickConsumer(Map<String, Object> settings) {
@@ -80,6 +87,26 @@ class KafkaLoopOnBrokerTest {
         @Override
         public ConsumerRecords<byte[], String> poll(Duration timeout) {
             return super.poll(timeout.dividedBy(10));
+        }
+
+        @Override
+        public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
+            return super.partitionsFor(topic);
+        }
+
+        @Override
+        public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
+            return super.committed(partitions);
+        }
+
+        @Override
+        public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+            return super.endOffsets(partitions);
+        }
+
+        @Override
+        public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+            super.commitSync(offsets);
         }
     }
 
@@ -227,6 +254,86 @@ class KafkaLoopOnBrokerTest {
         topic.ledger.assertComplete();
     }
 
+    @Test
+    void by_duration_handles_recent_records_although_other_partitions_have_only_old_ones_or_none() throws Exception {
+        config.put("auto.offset.reset", "by_duration:PT1H");
+        topic.sendOldTo(0);
+        topic.sendOldTo(1);
+        topic.sendTo(0);
+
+        consume(whenJoined(() -> topic.sendTo(2), topic::hasNoLag), _ -> {});
+
+        topic.ledger.assertComplete();
+    }
+
+    @Test
+    void a_partition_whose_position_cannot_be_found_does_not_block_the_others() throws Exception {
+        sendBacklog();
+        newConsumer = settings -> new QuickConsumer(settings) {
+            @Override
+            public long position(TopicPartition partition) {
+                if (partition.partition() == 0) {
+                    throw new TimeoutException("no leader");
+                }
+                return super.position(partition);
+            }
+        };
+
+        assertThatThrownBy(() -> consume(() -> false, _ -> {
+            throw new IOException("reached the handler");
+        })).hasMessage("reached the handler");
+    }
+
+    @Test
+    void a_new_group_reads_from_the_earliest_record_that_remains() throws Exception {
+        config.put("auto.offset.reset", "earliest");
+        topic.sendAborted();
+        topic.sendTo(0);
+        topic.deleteBefore(0, 1);
+
+        consume(topic::hasNoLag, _ -> {});
+
+        topic.ledger.assertComplete();
+    }
+
+    @Test
+    void a_new_group_that_forbids_a_reset_fails() {
+        config.put("auto.offset.reset", "none");
+
+        assertThatThrownBy(() -> consume(() -> false, _ -> {})).isInstanceOf(NoOffsetForPartitionException.class);
+    }
+
+    @Test
+    void the_defaults_of_properties_apply() throws Exception {
+        topic.send(RECORDS);
+        var defaults = new Properties();
+        defaults.setProperty("auto.offset.reset", "earliest");
+        var properties = new Properties(defaults);
+        properties.putAll(config);
+
+        KafkaLoop.run(properties, newConsumer, List.of(topic.name), () -> unchecked(topic::hasNoLag), topic.ledger.recording(_ -> {}));
+
+        topic.ledger.assertComplete();
+    }
+
+    @Test
+    void latest_may_have_blanks_around_it() throws Exception {
+        config.put("auto.offset.reset", " latest ");
+        topic.sendHistory();
+
+        consume(() -> true, _ -> {});
+        topic.sendTo(topic.addPartition());
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void latest_in_upper_case_is_rejected_by_kafka() {
+        config.put("auto.offset.reset", "LATEST");
+
+        assertThatThrownBy(() -> consume(() -> true, _ -> {})).isInstanceOf(ConfigException.class);
+    }
+
     // The tests below use Kafka's default of auto.offset.reset=latest.
 
     /** The loop commits nothing after a failure, so the next consumer finds the same offsets as after {@code kill -9}. */
@@ -249,6 +356,58 @@ class KafkaLoopOnBrokerTest {
         topic.send(RECORDS);
 
         assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_member_that_stalls_at_startup_does_not_skip_a_record_on_which_another_member_failed() throws Exception {
+        Function<Map<String, Object>, Consumer<byte[], String>> stalling = settings -> new QuickConsumer(settings) {
+            @Override
+            public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+                if (!unchecked(topic::hasGroup)) {
+                    assertThatThrownBy(() -> consume(whenJoined(() -> topic.sendTo(0), () -> false), _ -> {
+                        throw new IOException("wrong password");
+                    })).hasMessage("wrong password");
+                }
+                return super.endOffsets(partitions, timeout);
+            }
+        };
+
+        KafkaLoop.run(config, stalling, List.of(topic.name), () -> true, _ -> {});
+
+        assertNextConsumerCompletes();
+    }
+
+    @Test
+    void a_loop_whose_broker_is_down_at_startup_can_be_stopped() throws Exception {
+        config.put("bootstrap.servers", FreeAddresses.find(1).getFirst());
+        newConsumer = KafkaConsumer::new;
+
+        assertThatCode(() -> consume(() -> true, _ -> {})).doesNotThrowAnyException();
+    }
+
+    @Test
+    void an_outage_at_startup_is_waited_out_and_a_failed_first_commit_skips_no_record() throws Exception {
+        topic.sendHistory();
+        var lookups = new AtomicInteger();
+        newConsumer = settings -> new QuickConsumer(settings) {
+            @Override
+            public List<PartitionInfo> partitionsFor(String name, Duration timeout) {
+                if (lookups.incrementAndGet() <= 2) {
+                    throw new TimeoutException("no broker");
+                }
+                return super.partitionsFor(name, timeout);
+            }
+
+            @Override
+            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+                assertThatCode(() -> topic.sendTo(0)).doesNotThrowAnyException();
+                throw new TimeoutException("no coordinator");
+            }
+        };
+
+        consume(topic::hasNoLag, _ -> {});
+
+        topic.ledger.assertComplete();
     }
 
     @Test
@@ -293,7 +452,7 @@ class KafkaLoopOnBrokerTest {
         Queue<RuntimeException> failures = new ArrayDeque<>(List.of(new TimeoutException("no broker"), new CommitFailedException()));
         newConsumer = settings -> new QuickConsumer(settings) {
             @Override
-            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
                 throw new CommitFailedException(); // as if the group already had members
             }
 

@@ -113,10 +113,13 @@ class KafkaLoopTest {
     }
 
     @VirtualTimeTest
-    void a_long_topic_name_does_not_hide_a_failures_partition_and_offset() {
+    void a_failure_names_the_longest_topic_in_full_with_its_partition_and_offset() {
         consumer.partition = new TopicPartition("orders" + "x".repeat(243), 0);
 
-        assertThatThrownBy(() -> consume(failingAt(2), "ab", "a")).hasStackTraceContaining("(ordersx").hasStackTraceContaining("x-0@2)");
+        assertThatThrownBy(() -> consume(failingAt(2), "ab", "a"))
+                .hasStackTraceContaining(consumer.partition.topic() + "-0@2")
+                .hasStackTraceContaining("(ordersx")
+                .hasStackTraceContaining("x-0@2)");
     }
 
     @VirtualTimeTest

@@ -3,6 +3,8 @@ package dev.braid.examples.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,13 @@ final class Topic implements AutoCloseable {
         while (ends(IsolationLevel.READ_COMMITTED).containsValue(0L)) { // the broker writes the markers after the commit returns
             Thread.sleep(20);
         }
+    }
+
+    /** Commits a record from yesterday, which a new group must skip under {@code auto.offset.reset=by_duration:PT1H}. */
+    void sendOldTo(int partition) throws Exception {
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(name, partition, Instant.now().minus(Duration.ofDays(1)).toEpochMilli(), null, "old")).get();
+        producer.commitTransaction();
     }
 
     void sendAborted() throws Exception {
