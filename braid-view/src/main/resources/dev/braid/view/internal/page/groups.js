@@ -29,7 +29,7 @@ function groupsBy(kind, runs) {
       group.tasks++;
       if (outcome === FAILED) group.failed++;
       if (run.isRetried(row)) group.retried++;
-      if (outcome <= FAILED) group.times.push(run.tasks.duration[row]);
+      if (outcome <= FAILED && !run.isEarlier(row)) group.times.push(run.tasks.duration[row]);
     }
   }
   return [...groups.values()].map(({ times, ...group }) => ({ ...group, median: median(Float64Array.from(times).sort()) }));

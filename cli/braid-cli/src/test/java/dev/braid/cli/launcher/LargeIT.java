@@ -132,7 +132,7 @@ class LargeIT {
                 .isEqualTo(new Result(0, "run.html\n", ""));
 
         assertThat(Files.readString(directory.resolve("run.html")))
-                .contains("\"succeeded\":0,\"failed\":200000,\"cancelled\":0,\"notStarted\":0}");
+                .contains("\"succeeded\":0,\"failed\":200000,\"cancelled\":0}");
     }
 
     private static long peakKb(long pid) {
