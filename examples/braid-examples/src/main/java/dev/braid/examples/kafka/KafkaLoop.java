@@ -148,7 +148,7 @@ public final class KafkaLoop {
             offsets.forEach((partition, offset) -> starts.put(partition, new OffsetAndMetadata(offset)));
         }
 
-        /** Returns those of a topic's partitions that start at a point in time, instead of at their offset or their beginning. */
+        /** Returns the partitions of a topic that start at a point in time, instead of at their offset or their beginning. */
         private Set<TopicPartition> toReset(Set<TopicPartition> partitions) {
             var committed = consumer.committed(partitions, STARTUP_TIMEOUT);
             Set<TopicPartition> missing = partitions.stream().filter(partition -> committed.get(partition) == null).collect(toSet());
