@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rates Names of shared rate limits under braid.rates. All of them apply, in addition to "rate". For a per-task cost, declare a Rate
  *     bean with "weighing", and list its name here.
  * @param toleratingAll Whether a call returns the successful results, no matter how many tasks fail.
+ * @param drainingOnFailure Whether a failure lets the running tasks finish instead of cancelling them.
  * @param partialOnDeadline Whether a call that reaches its deadline returns the outcomes so far instead of throwing.
  * @param window Maximum number of results to buffer for ordering or for a slow consumer.
  * @param forComputing Whether to run tasks on platform threads, for long CPU-bound work.
@@ -45,6 +46,7 @@ record FanOutProperties(
         @Nullable RateProperties rate,
         @DefaultValue List<String> rates,
         @DefaultValue("false") boolean toleratingAll,
+        @DefaultValue("false") boolean drainingOnFailure,
         @DefaultValue("false") boolean partialOnDeadline,
         @Nullable Integer window,
         @DefaultValue("false") boolean forComputing,

@@ -307,6 +307,14 @@ class FanOutBeansTest {
     }
 
     @Test
+    void a_property_makes_a_failure_drain_the_call() {
+        application
+                .withPropertyValues("braid.fan-out.calls.draining-on-failure=true")
+                .run(context -> assertThat(context.getBean("calls", FanOut.class))
+                        .hasToString("FanOut[calls, unlimited, draining on failure]"));
+    }
+
+    @Test
     void properties_can_enable_failure_tolerance_and_partial_results() {
         application
                 .withPropertyValues("braid.fan-out.calls.tolerating-all=true", "braid.fan-out.calls.partial-on-deadline=true")

@@ -1,6 +1,7 @@
 package dev.braid.internal.attempt;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.CancelledException;
 import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.fanin.FanIn;
@@ -28,6 +29,9 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
 
     @GuardedBy("this")
     private boolean begun;
+
+    @GuardedBy("this")
+    private boolean hasUnstartedAttempt;
 
     @GuardedBy("this")
     private boolean succeeded;
@@ -74,10 +78,12 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
 
     @Override
     public void onFailed(Object task, long index, Throwable failure) {
+        boolean isDrained = failure instanceof CancelledException && TaskWorker.requireCurrent().isQueued();
         synchronized (this) {
-            begun = true;
-            // A second attempt that was rejected must not mask the real failure of the first.
-            failures.add(!failures.isEmpty() && failures.getFirst() instanceof QueueFullException ? 0 : failures.size(), failure);
+            begun |= !isDrained;
+            // A second attempt that never started must not mask the real failure of the first.
+            failures.add(hasUnstartedAttempt ? 0 : failures.size(), failure);
+            hasUnstartedAttempt = isDrained || failure instanceof QueueFullException;
             if (failures.size() < BOTH && !attempts.cancelSecond()) {
                 return; // the other attempt may still succeed
             }

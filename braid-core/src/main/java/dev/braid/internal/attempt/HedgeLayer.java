@@ -65,7 +65,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 fanIn,
                 observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context));
         source.setTimerFactory(() -> context.host().schedule(delay, () -> {
-            if (source.releaseSecond()) {
+            if (!worker.drain().isDraining() && source.releaseSecond()) {
                 attempts.ensureWorkers();
             }
         }));

@@ -60,6 +60,9 @@ abstract class ContextState {
     /** Whether the run or task of this context has finished; written after {@link #end}. */
     private volatile boolean completed;
 
+    /** Used in the top context only: whether any context in the tree was asked to drain. Written before that request is recorded. */
+    private volatile boolean hasDrainRequest;
+
     ContextState(@Nullable ContextState parent, Host host, long deadline) {
         this.parent = parent;
         this.host = host;
@@ -72,7 +75,7 @@ abstract class ContextState {
         return node != null && node.parent != null;
     }
 
-    final boolean hasCancellableParent() {
+    public final boolean hasCancellableParent() {
         return isCancellable(parent);
     }
 
@@ -136,6 +139,15 @@ abstract class ContextState {
      */
     final void addInProgress(int delta) {
         IN_PROGRESS.getAndAdd(top, delta);
+    }
+
+    final void onDrainRequested() {
+        top.hasDrainRequest = true;
+    }
+
+    /** Returns false only if no ancestor is draining, which saves most runs the walk up the tree. */
+    public final boolean hasDrainingRelative() {
+        return top.hasDrainRequest;
     }
 
     // Queries
@@ -223,6 +235,11 @@ abstract class ContextState {
     /** Returns whether this is the context of a run, a task or an attempt, which completes independently of its ancestors. */
     protected boolean belongsToTasks() {
         return false;
+    }
+
+    /** Returns whether this is the context of a run, a task or an attempt, or a task's view of one. */
+    public final boolean isOfTasks() {
+        return belongsToTasks() || isView();
     }
 
     /** Returns whether this context only mirrors its parent. Children of such a view are linked directly to that parent. */

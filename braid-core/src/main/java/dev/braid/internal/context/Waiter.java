@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A one-shot wait by the calling thread. The thread blocks until it is signaled or interrupted, or until the context in which the waiter
  * was created is cancelled. Braid uses a waiter whenever it blocks inside a task, so cancellation aborts the wait even if interrupts are
- * disabled.
+ * disabled. If a task is waiting to start an attempt, a drain aborts the wait too.
  */
 public final class Waiter extends IntrusiveList.Node<Waiter> {
 
@@ -88,7 +88,10 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     }
 
     private void await(Consumer<Object> park) throws InterruptedException {
-        try (Context.Registration _ = context.onCancelled(() -> LockSupport.unpark(thread))) {
+        Runnable wake = () -> LockSupport.unpark(thread);
+        RunningTask task = CurrentContext.task();
+        try (Context.Registration _ = context.onCancelled(wake);
+                Context.Registration _ = task == null ? null : task.onDrain(wake)) {
             while (!signaled) {
                 throwIfCancelled(context);
                 park.accept(this);
@@ -122,5 +125,9 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
             throw new InterruptedException();
         }
         context.throwIfCancelledWithoutYield();
+        RunningTask task = CurrentContext.task();
+        if (task != null) {
+            task.throwIfDrained();
+        }
     }
 }

@@ -4,7 +4,9 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -69,10 +71,10 @@ public final class IteratorSource implements ElementSource {
     private volatile boolean inside;
 
     /**
-     * Whether the iterator threw, in which case the number of tasks is unknown. The thread that uses the iterator writes this field before
-     * setting {@link #ended}.
+     * Whether the iterator threw or tasks were diverted, so that their number is unknown. The thread that uses the iterator writes this
+     * field before setting {@link #ended}.
      */
-    private boolean failed;
+    private boolean isIncomplete;
 
     /** Whether the iterator is exhausted or has thrown; written by the thread that uses it. */
     private volatile boolean ended;
@@ -88,8 +90,14 @@ public final class IteratorSource implements ElementSource {
      */
     private volatile @Nullable TaskGroup group;
 
-    /** The task that the iterator returned after the source was closed, if any; written by the thread that uses the iterator. */
-    private @Nullable Object late;
+    /** Whether the remaining tasks are only read for {@link #drainTo}; written by the thread that starts a drain. */
+    private volatile boolean diverts;
+
+    /** The index of the task that was being read when {@link #diverts} was set, or -1; written by the thread that uses the iterator. */
+    private volatile long awaited = -1;
+
+    /** The tasks that were read but can no longer be claimed; written by the thread that uses the iterator. */
+    private final List<Object> late = new ArrayList<>(0);
 
     public IteratorSource(Iterator<?> iterator) {
         this(new Supplier<>() {
@@ -151,11 +159,11 @@ public final class IteratorSource implements ElementSource {
         for (long index = claimed; known != null && index < end; index++) {
             rest.accept(Objects.requireNonNull(known.get(index)), index);
         }
-        if (late != null) {
-            rest.accept(late, end);
+        for (Object task : late) {
+            rest.accept(task, end++);
         }
         for (Object next = prefetched.get(); next != null; next = prefetched.get()) {
-            rest.accept(next, ++end);
+            rest.accept(next, end++);
         }
     }
 
@@ -179,11 +187,35 @@ public final class IteratorSource implements ElementSource {
             if (claimPulled(worker, maxTasks)) {
                 return Claim.TASK;
             }
+            if (diverts) {
+                return readRest(worker);
+            }
             long maxClaimed = room == null ? maxTasks : Math.min(maxTasks, room.roomAfter(claimed));
             return maxClaimed > 0 || isAtEnd.getAsBoolean() ? pull(worker, (int) maxClaimed) : Claim.NOT_NOW;
         } finally {
             inside = false;
         }
+    }
+
+    /**
+     * Makes the next claim read all remaining tasks, which {@link #drainTo} then hands out. The input must be about to end. The caller then
+     * calls {@link Crew#ensureWorkers()}.
+     */
+    public void divertRest() {
+        diverts = true;
+    }
+
+    /** Returns whether the task with this index was being read when {@link #divertRest} was called. */
+    public boolean wasAwaited(long index) {
+        return awaited == index;
+    }
+
+    private Claim readRest(Worker worker) {
+        for (Object task = pullNext(worker); task != null; task = pullNext(worker)) {
+            isIncomplete = true;
+            late.add(task);
+        }
+        return Claim.NONE;
     }
 
     /** Claims tasks that were pulled as a group; returns false if there are none. */
@@ -209,7 +241,7 @@ public final class IteratorSource implements ElementSource {
 
     /** Returns whether there is room for the result of one more task. */
     public boolean hasRoom() {
-        return room == null || room.roomAfter(claimed) > 0;
+        return room == null || room.roomAfter(claimed) > 0 || diverts;
     }
 
     private boolean enter() {
@@ -228,8 +260,11 @@ public final class IteratorSource implements ElementSource {
             return Claim.NONE;
         }
         if (closed && !consumes) {
-            late = task;
+            late.add(task);
             return Claim.NONE;
+        }
+        if (diverts) {
+            awaited = claimed;
         }
         if (maxTasks > 1 && inGroups != null && inGroups.getAsBoolean()) {
             pullGroup(worker, task, maxTasks, inGroups);
@@ -277,7 +312,7 @@ public final class IteratorSource implements ElementSource {
             }
             return task;
         } catch (Throwable t) {
-            failed = true;
+            isIncomplete = true;
             ended = true;
             throw t;
         }
@@ -327,6 +362,6 @@ public final class IteratorSource implements ElementSource {
 
     @Override
     public OptionalLong size() {
-        return ended && !failed ? OptionalLong.of(pulled()) : OptionalLong.empty();
+        return ended && !isIncomplete ? OptionalLong.of(pulled()) : OptionalLong.empty();
     }
 }

@@ -1,6 +1,5 @@
 package dev.braid.internal.fanin;
 
-import dev.braid.DeadlineExceededException;
 import dev.braid.internal.crew.CrewControl;
 import dev.braid.internal.crew.CrewListener;
 import dev.braid.internal.host.PartialResult;
@@ -76,8 +75,8 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
-    /** Returns whether this fan-in implements {@link #resultAtDeadline}. */
-    public boolean hasResultAtDeadline() {
+    /** Returns whether this fan-in implements {@link #partialResult}. */
+    public boolean hasPartialResult() {
         return false;
     }
 
@@ -158,8 +157,8 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
 
     public abstract A result();
 
-    /** Returns the partial result of a run that exceeded its deadline. Called instead of {@link #result()}. */
-    public A resultAtDeadline(long tasks, DeadlineExceededException exceeded) {
+    /** Returns the partial result of a run that exceeded its deadline or was drained. Called instead of {@link #result()}. */
+    public A partialResult(long tasks, Throwable cause) {
         throw new UnsupportedOperationException();
     }
 

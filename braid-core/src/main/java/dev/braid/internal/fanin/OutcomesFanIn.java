@@ -1,6 +1,5 @@
 package dev.braid.internal.fanin;
 
-import dev.braid.DeadlineExceededException;
 import dev.braid.Outcome;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The fan-in for {@code outcomes}, which lets tasks run to completion and collects one outcome per task, in task order. */
 public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, List<Outcome<R>>> {
 
-    /** A placeholder for a cancelled task, until {@link #resultAtDeadline} supplies the cancellation cause. */
+    /** A placeholder for a cancelled task, until {@link #partialResult} supplies the cancellation cause. */
     private record StoppedTask(Throwable thrown, int attempts) {}
 
     private final ResultArray outcomes;
@@ -63,16 +62,16 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
     }
 
     @Override
-    public boolean hasResultAtDeadline() {
+    public boolean hasPartialResult() {
         return true;
     }
 
     @Override
-    public List<Outcome<R>> resultAtDeadline(long tasks, DeadlineExceededException exceeded) {
-        var notStarted = new Outcome.Cancelled<R>(exceeded, Optional.empty());
+    public List<Outcome<R>> partialResult(long tasks, Throwable cause) {
+        var notStarted = new Outcome.Cancelled<R>(cause, Optional.empty());
         outcomes.replaceAll(tasks, outcome -> switch (outcome) {
             case null -> notStarted;
-            case StoppedTask(Throwable thrown, int attempts) -> new Outcome.Cancelled<R>(exceeded, Optional.of(thrown), attempts);
+            case StoppedTask(Throwable thrown, int attempts) -> new Outcome.Cancelled<R>(cause, Optional.of(thrown), attempts);
             default -> outcome;
         });
         return outcomes.toList(tasks);

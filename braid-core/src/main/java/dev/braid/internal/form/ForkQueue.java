@@ -67,15 +67,22 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
             scope.discardLateObjects();
             if (fork.state() == Fork.State.SUCCEEDED) {
                 next = fork;
-            } else if (scope.isCancelled()) { // if the scope is not cancelled, the policy tolerated the failure
+            } else if (isAborted()) { // otherwise, the policy tolerated the failure, or the other forks are being drained
                 scope.join("completionQueue.hasNext");
             }
+        }
+        if (next == null && scope.isDraining() && scope.isCancelled()) {
+            scope.join("completionQueue.hasNext"); // throws, now that the finished results have been delivered
         }
         return next != null;
     }
 
     private boolean mustStop() {
-        return Interrupts.isInterrupted() || (scope.isCancelled() && !scope.returnsPartialResults());
+        return Interrupts.isInterrupted() || (isAborted() && !scope.returnsPartialResults());
+    }
+
+    private boolean isAborted() {
+        return scope.isCancelled() && !scope.isDraining();
     }
 
     @Override

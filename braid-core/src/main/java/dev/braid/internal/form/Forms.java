@@ -94,10 +94,11 @@ public final class Forms {
 
     /**
      * Returns the plan for a form whose tasks are calls. The plan omits the element options, because the calls are not user elements. It
-     * also omits the failure options, because the form itself decides which results it needs.
+     * also omits tolerance and partial results, because the form itself decides which results it needs.
      */
     static RunPlan planForCalls(RunPlan policy) {
-        return RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());
+        RunPlan plan = RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());
+        return policy.failures().drains() ? plan.with(policy.failures().withDrainOnly()) : plan;
     }
 
     private static <R extends @Nullable Object> BlockingCall<TaskCallable<? extends R, ?>, R> ofCalls(

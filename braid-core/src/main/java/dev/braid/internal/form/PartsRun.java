@@ -6,7 +6,6 @@ import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitLoans;
-import dev.braid.internal.plan.FailureOptions;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
 import dev.braid.internal.run.TaskWorker;
@@ -36,7 +35,7 @@ public final class PartsRun implements Parts {
         // The policy's failure tolerance and task names do not apply, because each part is either required or optional, and has its own
         // name.
         RunPlan plan = Forms.planForCalls(policy)
-                .with(FailureOptions.PARTIAL_ON_DEADLINE)
+                .with(policy.failures().withDrainOnly().withPartialOnDeadline())
                 .with(TaskNames.VERBATIM)
                 .withCostsOf(fork -> PartFork.of((ForkTask<?, ?>) fork).borrower());
         var scope = new ScopeRun<Exception>("parts", plan, PartsRun::asParts);

@@ -160,6 +160,7 @@ final class CallerSession {
                 }
                 responder.dropLargeResults(result -> result.task() == task && mayDrop(result));
             }
+            case Command.Recall(int run) -> Optional.ofNullable(runs.get(run)).ifPresent(MemberRun::returnWaiting);
             case Command.End(int run) -> {
                 MemberRun ended = runs.remove(run);
                 if (ended != null) {

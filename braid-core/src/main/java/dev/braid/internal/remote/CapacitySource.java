@@ -11,6 +11,7 @@ import dev.braid.internal.run.EnclosingRun;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class CapacitySource implements ElementSource, TaskEndListener {
 
     private final ElementSource tasks;
-    private final Runnable begin;
+    private final Consumer<EnclosingRun> begin;
     private final boolean inMemory;
 
     /** How many claimed elements are waiting for a per-key slot; written by the threads that queue and dequeue them. */
@@ -50,7 +51,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     private volatile @Nullable EnclosingRun run;
 
     /** Creates a source that calls {@code begin} at least once before it hands out the first task. */
-    CapacitySource(ElementSource tasks, Runnable begin) {
+    CapacitySource(ElementSource tasks, Consumer<EnclosingRun> begin) {
         this.tasks = tasks;
         this.begin = begin;
         this.inMemory = tasks.size().isPresent();
@@ -98,7 +99,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
         if (run == null) { // several threads may get here at once
-            begin.run();
+            begin.accept(((TaskWorker) worker).run());
             run = ((TaskWorker) worker).run();
         }
         return hasRoom() || tasks.exhausted() ? tasks.claim(worker, 1) : Claim.NOT_NOW;

@@ -312,6 +312,18 @@ public final class Cluster {
         });
     }
 
+    /** Takes back the tasks of a draining run that have not started. */
+    void drain(RemoteRun run) {
+        change(changes -> {
+            run.isDraining = true;
+            for (MemberLink link : List.copyOf(run.links)) {
+                link.recall(run).forEach(unsent -> dispatcher.place(unsent, changes));
+                changes.markRequestDue(link);
+            }
+            dispatcher.review(changes);
+        });
+    }
+
     /** Stops waiting for a cancelled task, unless its member has already confirmed that the task finished. */
     void stopWaiting(SentTask task) {
         change(changes -> {

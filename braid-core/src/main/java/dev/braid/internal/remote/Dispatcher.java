@@ -66,7 +66,7 @@ final class Dispatcher {
 
     /** Sends the task to a member, or queues it until a member is available. */
     void place(SentTask task, ClusterSideEffects changes) {
-        if (task.cancelled || task.run.cancelled) {
+        if (task.cancelled || task.isStoppedByRun()) {
             complete(task, new Result.NotRun(null), changes);
             return;
         }
@@ -216,7 +216,7 @@ final class Dispatcher {
         MemberLink target = backlog.constraints.target();
         while (!backlog.tasks.isEmpty()) {
             SentTask task = backlog.tasks.getFirst();
-            if (task.run.cancelled || task.remainingNanos() == 0 || !updateConstraints(task).equals(backlog.constraints)) {
+            if (task.isStoppedByRun() || task.remainingNanos() == 0 || !updateConstraints(task).equals(backlog.constraints)) {
                 dequeue(task, changes);
                 place(task, changes);
                 continue;

@@ -242,6 +242,12 @@ final class MemberLink {
         return unsent;
     }
 
+    /** Asks the member for a run's unstarted tasks. Removes and returns the run's tasks that have not been sent yet. */
+    List<SentTask> recall(RemoteRun run) {
+        connection.sendFirst(new Command.Recall(run.id));
+        return withdraw(command -> command instanceof Command.Begin begin && begin.run() == run.id);
+    }
+
     /** Closes a run on the member. Removes and returns the run's tasks that have not been sent yet. */
     List<SentTask> end(RemoteRun run) {
         if (runs.remove(run) == null) {

@@ -5,6 +5,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.remote.RateGate.Pacing;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Payload;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ final class SentTask implements SentReservation.Claimant {
     final Payload argument;
     final Payload observed; // the serialized state that observers captured for the function
     private final ContextNode context = CurrentContext.node();
+    private final boolean isExemptFromDrain = TaskWorker.requireCurrent().isExemptFromDrain();
 
     /** Signaled when the task has a result or needs new tokens. The task's thread installs a new waiter before it renews the tokens. */
     private volatile Waiter waiter = newWaiter();
@@ -111,6 +113,11 @@ final class SentTask implements SentReservation.Claimant {
         return !retry.isRetry() || unfinished > 0;
     }
 
+    /** Returns whether the task must not be sent to a member, because its run is cancelled or draining. */
+    boolean isStoppedByRun() {
+        return run.cancelled || (run.isDraining && !isExemptFromDrain);
+    }
+
     boolean isSuspect() {
         return losses.makeSuspect();
     }
@@ -159,7 +166,7 @@ final class SentTask implements SentReservation.Claimant {
             waiter.await();
             while (result == null) {
                 waiter = newWaiter();
-                Objects.requireNonNull(pacing).tokens.renew();
+                renewTokens();
                 run.cluster().onTokensRenewed(this);
                 waiter.await();
             }
@@ -172,6 +179,16 @@ final class SentTask implements SentReservation.Claimant {
             return ended;
         }
         return awaitEnd();
+    }
+
+    private void renewTokens() throws InterruptedException {
+        TaskWorker worker = TaskWorker.requireCurrent();
+        worker.setBetweenAttempts(!isExemptFromDrain);
+        try {
+            Objects.requireNonNull(pacing).tokens.renew();
+        } finally {
+            worker.setBetweenAttempts(false);
+        }
     }
 
     private Result awaitCancelled() {

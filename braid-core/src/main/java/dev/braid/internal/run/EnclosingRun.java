@@ -16,6 +16,8 @@ public interface EnclosingRun {
 
     Source source();
 
+    DrainState drain();
+
     /** Returns whether the run's tasks are a pipeline's own loops, rather than calls of a user's function. */
     boolean runsStages();
 

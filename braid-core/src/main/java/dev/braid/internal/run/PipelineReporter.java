@@ -12,6 +12,8 @@ import java.util.function.Supplier;
  */
 public interface PipelineReporter {
 
+    PipelineDrain drain();
+
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 

@@ -48,6 +48,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private final Owner run;
     private final RunContext context;
     private final RunTermination termination;
+    private final Drainer drainer;
     private final Source source;
     private final TaskEndListener ends;
     private final TaskFunction<? super T, ? extends R, ?> function;
@@ -75,6 +76,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         this.run = run;
         this.context = run.context();
         this.termination = termination;
+        this.drainer = termination.drainer();
         this.source = run.source();
         this.ends = TaskEndListener.of(source);
         TaskFunction<?, ?, ?> unchecked =
@@ -111,7 +113,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     @Override
     public void closeSourceIfStopping() {
-        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.mustStop()) {
+        if ((source.consumes() || unstarted.isNeeded()) && context.mustStop()) {
             source.close();
         }
     }
@@ -185,15 +187,25 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             return false;
         }
         if (context.mustStop()) { // the run was cancelled after the task was claimed
-            if (!run.mustStart(task) || (claimed instanceof KeyedTask keyed && keyed.isKeyBlocked() && termination.tryWithhold())) {
+            if (!mustStart(claimed)) {
                 skip(worker, task, index);
                 return false;
             }
             worker.cancelTask(); // the cancelling thread may have missed this claim when it scanned the workers
+        } else if (drainer.stops(index) && !mustStart(claimed)) {
+            skip(worker, task, index);
+            return false;
         }
         listener.taskStarted(worker, task, index);
         worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
         return true;
+    }
+
+    /** Returns whether a run that is stopping must still call the function, because the task's element would otherwise be lost. */
+    private boolean mustStart(Object claimed) {
+        // A race may succeed despite a drain, and then has no exception to carry the element.
+        boolean isUnwanted = claimed instanceof KeyedTask keyed && (keyed.isKeyBlocked() || (drainer.isDraining() && !isRace));
+        return run.mustStart(KeyedTask.unwrap(claimed)) && !(isUnwanted && termination.tryWithhold());
     }
 
     /** Fails the run, because tolerating the failure would silently skip every task. In an executor, each task is a call of its own. */
@@ -210,8 +222,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private void skip(TaskWorker worker, Object task, long index) {
         worker.end();
+        drainer.onWorkUndone();
         unstarted.add(task, index);
-        fanIn.onCancelled(task, index, Objects.requireNonNull(context.ownCause()), null);
+        fanIn.onCancelled(task, index, Objects.requireNonNull(termination.stopCause()), null);
     }
 
     private void onReturned(TaskWorker worker, Object task, long index, R value) {
@@ -242,7 +255,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             boolean overdue = context.isOverdue(thrown);
             boolean wasCancelled = worker.end();
             listener.functionThrew(worker);
-            boolean isCancelled = wasCancelled || overdue || context.isCauseOf(thrown);
+            boolean isCancelled = wasCancelled || overdue || context.isCauseOf(thrown) || drainer.isCauseOf(thrown);
             if (task instanceof OwnedTask owned && RemoteStarts.isMissing(worker, index)) {
                 owned.takeBack();
             }
@@ -260,6 +273,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                 keyed.blockKey();
             }
         } finally {
+            worker.clearQueued();
             worker.setFailing(false);
         }
     }
@@ -293,7 +307,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private void onCancelled(TaskWorker worker, Object task, long index, Throwable thrown) {
         worker.counts().addCancel();
-        Throwable cause = Objects.requireNonNullElse(context.ownCause(), thrown);
+        boolean isDrained = drainer.isCauseOf(thrown);
+        if (isDrained) {
+            drainer.onWorkUndone();
+        }
+        Throwable cause = Objects.requireNonNullElse(isDrained ? termination.stopCause() : context.ownCause(), thrown);
         if (worker.isQueued() || RemoteStarts.isMissing(worker, index)) {
             unstarted.add(task, index);
         }

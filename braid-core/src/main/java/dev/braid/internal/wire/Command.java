@@ -65,6 +65,9 @@ public sealed interface Command extends Message {
     /** Cancels a task. */
     record Cancel(long task) implements Command {}
 
+    /** Asks for the tasks of a run that have not started, because the run is draining. */
+    record Recall(int run) implements Command {}
+
     /** Closes a run, and cancels any remaining tasks. */
     record End(int run) implements Command {}
 
@@ -130,6 +133,10 @@ public sealed interface Command extends Message {
                 out.writeLong(reservation);
                 writeNeeds(out, needs);
             }
+            case Recall(int run) -> {
+                out.writeByte(7);
+                out.writeInt(run);
+            }
         }
     }
 
@@ -151,6 +158,7 @@ public sealed interface Command extends Message {
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
             case 5 -> new Release(in.readLong());
             case 6 -> new Standby(in.readLong(), Frames.readList(in, Need::read));
+            case 7 -> new Recall(in.readInt());
             default -> throw new IOException("unknown command type " + kind);
         };
     }

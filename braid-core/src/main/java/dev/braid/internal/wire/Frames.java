@@ -18,7 +18,7 @@ final class Frames {
      * The protocol version. Peers with different versions refuse each other. Increment it with any change to what is sent, including the
      * command's requests and replies.
      */
-    static final byte VERSION = 3;
+    static final byte VERSION = 4;
 
     private static final int MAX_BYTES = 1 << 30;
 

@@ -111,7 +111,8 @@ class OptionsAndFormsTest {
     void an_option_has_the_effect_that_the_table_shows(String option, Form form) throws Exception {
         boolean hasNothingToDiscard = option.endsWith("Discarded") && Set.of("forEach", "run", "Pipeline.forEach").contains(form.name());
         boolean sparesCaller = form.name().equals("forEachOnCaller") && NOT_FOR_THE_CALLER.contains(option);
-        Effect expected = hasNothingToDiscard || sparesCaller ? Effect.NONE : TABLE.get(new Cell(option, form.name()));
+        boolean continuesAnyway = form.name().equals("race") && option.equals("drainingOnFailure");
+        Effect expected = hasNothingToDiscard || sparesCaller || continuesAnyway ? Effect.NONE : TABLE.get(new Cell(option, form.name()));
 
         Set<String> without = Set.of();
         Set<String> with = Set.of();

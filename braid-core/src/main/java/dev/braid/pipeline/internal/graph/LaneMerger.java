@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.context.Failures;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.GroupRun;
 import java.lang.invoke.VarHandle;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges the output of several tasks, called feeders, into one stream. Each feeder fills its own lane, and one reader takes elements from
  * all the lanes. The reader starts the feeders when it first requests an element, and later joins them. When a feeder fails, the other
- * feeders are stopped at once. The reader still receives all buffered elements, followed by the failure.
+ * feeders are stopped at once, unless the exception ends a drain. The reader still receives all buffered elements, followed by the failure.
  */
 public final class LaneMerger {
 
@@ -61,6 +62,9 @@ public final class LaneMerger {
 
     /** Whether all tasks have finished; written by the last task's thread. */
     private volatile boolean closed;
+
+    /** The exceptions with which feeders have ended their part of a drain. */
+    private final Failures drained = new Failures();
 
     /** The lane of the feeder that finished last; written by that feeder before it ends the lane. */
     private volatile @Nullable Lane lastEnded;
@@ -134,8 +138,8 @@ public final class LaneMerger {
     @FunctionalInterface
     public interface Output {
 
-        /** Adds an element, waiting for free space if necessary. */
-        void put(Object element) throws InterruptedException;
+        /** Adds an element, waiting for free space if necessary. Returns false if the lane is closed. */
+        boolean put(Object element) throws InterruptedException;
     }
 
     /**
@@ -181,7 +185,12 @@ public final class LaneMerger {
         inputs.add(input);
         Callable<?> body = () -> {
             try {
-                feeder.feed(element -> lane.put(element));
+                feeder.feed(lane::put);
+            } catch (Throwable thrown) {
+                if (!opening.run().drain().hasCaused(thrown)) {
+                    throw thrown;
+                }
+                drained.add(thrown);
             } finally {
                 lastEnded = lane;
                 input.leftover = Math.max(1, lane.size());
@@ -248,6 +257,9 @@ public final class LaneMerger {
             }
             if (inputEnded) {
                 Objects.requireNonNull(run).finish();
+                if (!drained.all().isEmpty()) {
+                    throw StageFailures.sneakyThrow(drained.all().getFirst());
+                }
                 return Signal.END;
             }
             opening.segment().await(gate, this::isReady, new Wait(this::isReady, this::writers, null));
@@ -387,6 +399,7 @@ public final class LaneMerger {
         GroupRun running = run;
         if (running != null) {
             closing.addSecondary(running.close());
+            closing.addSecondary(drained.all());
             inputs.forEach(input -> input.lane.close(closing));
         }
     }

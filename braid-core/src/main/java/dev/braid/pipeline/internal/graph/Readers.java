@@ -9,29 +9,37 @@ import org.jspecify.annotations.Nullable;
  * @param mayStopEarly whether they may finish without reading all of the stage's elements
  * @param truncation the flag of the nearest one that checks for truncated input, or null if this branch has no such stage
  * @param abort the flag of the nearest enclosing {@code flatMap} that could skip a failed inner pipeline, or null if there is none
+ * @param origin where the stage records whether its elements come from a parallel stage
  */
-record Readers(boolean handleFailures, boolean mayStopEarly, @Nullable Truncation truncation, @Nullable AbortFlag abort) {
+record Readers(
+        boolean handleFailures, boolean mayStopEarly, @Nullable Truncation truncation, @Nullable AbortFlag abort, ElementOrigin origin) {
 
-    /** A sink that reads every element. */
-    static final Readers PLAIN_SINK = new Readers(false, false, null, null);
+    /** Describes a sink that reads every element. */
+    static Readers plainSink() {
+        return new Readers(false, false, null, null, new ElementOrigin());
+    }
 
     Readers handlingFailures() {
-        return new Readers(true, mayStopEarly, truncation, abort);
+        return new Readers(true, mayStopEarly, truncation, abort, origin);
     }
 
     Readers stoppingEarly() {
-        return new Readers(handleFailures, true, truncation, abort);
+        return new Readers(handleFailures, true, truncation, abort, origin);
     }
 
     Readers readingAll() {
-        return new Readers(handleFailures, false, truncation, abort);
+        return new Readers(handleFailures, false, truncation, abort, origin);
     }
 
     Readers with(@Nullable Truncation flag) {
-        return new Readers(handleFailures, mayStopEarly, flag, abort);
+        return new Readers(handleFailures, mayStopEarly, flag, abort, origin);
     }
 
     Readers with(AbortFlag flag) {
-        return new Readers(handleFailures, mayStopEarly, truncation, flag);
+        return new Readers(handleFailures, mayStopEarly, truncation, flag, origin);
+    }
+
+    Readers with(ElementOrigin other) {
+        return new Readers(handleFailures, mayStopEarly, truncation, abort, other);
     }
 }

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.channel.Receiver;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -14,24 +15,32 @@ public final class ChannelPull extends SourcePull {
 
     private final Receiver<?> channel;
     private final Segment segment;
+    private final SourceDrain drain;
 
-    private ChannelPull(Receiver<?> channel, Segment segment) {
+    private ChannelPull(OpeningContext opening, Receiver<?> channel) {
+        super(opening);
         this.channel = channel;
-        this.segment = segment;
+        this.segment = opening.segment();
+        this.drain = new SourceDrain(opening);
     }
 
     public static Stage of(Receiver<?> channel) {
-        return StageDescription.source("channel", (opening, _) -> new ChannelPull(channel, opening.segment()), Trait.UNREPEATABLE);
+        return StageDescription.source("channel", (opening, _) -> new ChannelPull(opening, channel), Trait.UNREPEATABLE);
     }
 
     @Override
     public Object next() throws Exception {
         checkpoint();
         segment.beforeWaiting();
-        Optional<?> next = channel.receiveOrEmpty();
+        Optional<?> next = channel.tryReceive();
+        if (next.isEmpty()) {
+            next = drain.await(channel::receiveOrEmpty);
+        }
         return next.isPresent() ? emit(next.get()) : Signal.END;
     }
 
     @Override
-    public void close(PipelineCloser closing) {}
+    public void close(PipelineCloser closing) {
+        drain.close();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.pipeline.internal.graph.Downstream;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -13,12 +14,13 @@ public final class CollectionPull extends SourcePull {
     private final Object[] elements;
     private int index;
 
-    private CollectionPull(Object[] elements) {
+    private CollectionPull(OpeningContext opening, Object[] elements) {
+        super(opening);
         this.elements = elements;
     }
 
     public static Stage of(Collection<?> collection) {
-        return StageDescription.source("elements", (_, _) -> new CollectionPull(copyOf(collection)));
+        return StageDescription.source("elements", (opening, _) -> new CollectionPull(opening, copyOf(collection)));
     }
 
     private static Object[] copyOf(Collection<?> collection) {
@@ -38,6 +40,14 @@ public final class CollectionPull extends SourcePull {
         }
         checkpoint();
         return emit(elements[index++]);
+    }
+
+    /** Emits all the parts of an outer element that has already been read, as {@code flatMapAll} does. */
+    @Override
+    void onDrain() {
+        if (!opening().origin().isInner()) {
+            super.onDrain();
+        }
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.run.TaskWorker;
+import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -16,17 +19,33 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Emits the elements of a generator, which runs in its own task. */
+/**
+ * Emits the elements of a generator, which runs in its own task. A drain cancels that task, because a generator may wait for its next
+ * element forever. The buffered elements are still emitted, as are the ones that the generator was trying to add.
+ */
 public final class GeneratorPull extends Pull {
 
     private final LaneMerger merger;
     private final LateReader reader;
+    private final OpeningContext opening;
+    private final SourceDrain drain;
+
+    /** The elements that a drain kept from the lane. Bounded, because a callback may go on emitting. */
+    private final Queue<Object> overflow = new LinkedBlockingQueue<>(Lane.CAPACITY);
+
+    /** The exception that ends a drain, once the lane is empty; used by the reading thread. */
+    private @Nullable CancelledException drained;
 
     private GeneratorPull(OpeningContext opening, int capacity, LaneMerger.Feeder generator) {
+        this.opening = opening;
+        drain = new SourceDrain(opening);
         merger = new LaneMerger(opening, "generate", capacity);
         Segment segment = opening.newSegment();
         reader = opening.withSegment(segment).newLateReader();
@@ -48,7 +67,14 @@ public final class GeneratorPull extends Pull {
     }
 
     private void feed(LaneMerger.Feeder generator, LaneMerger.Output output) throws Exception {
-        var shared = new SharedOutput(output);
+        opening.throwIfDraining();
+        ContextNode task = TaskWorker.requireCurrent().runContext();
+        drain.onDrain(() -> task.cancelWithoutWaiting(drain.cause()));
+        var shared = new SharedOutput(output, element -> {
+            if (opening.isDraining()) {
+                overflow.offer(element);
+            }
+        });
         try (Context.Registration _ = CurrentContext.node().onCancelled(() -> {
             shared.onCancelled();
             merger.closeLanes();
@@ -56,6 +82,7 @@ public final class GeneratorPull extends Pull {
             generator.feed(shared);
         } finally {
             shared.onReturned();
+            drain.close();
         }
     }
 
@@ -73,6 +100,7 @@ public final class GeneratorPull extends Pull {
         private static final long THROTTLE_NANOS = 100_000_000;
 
         private final LaneMerger.Output lane;
+        private final Consumer<Object> onRejected;
         private final Host host = CurrentContext.host();
 
         /** Held by the thread that emits, because a lane allows one writer at a time. */
@@ -87,22 +115,35 @@ public final class GeneratorPull extends Pull {
         /** Whether the generator was cancelled or has returned; written by the cancelling thread and by the generator's thread. */
         private volatile boolean stopped;
 
-        SharedOutput(LaneMerger.Output lane) {
+        SharedOutput(LaneMerger.Output lane, Consumer<Object> onRejected) {
+            this.onRejected = onRejected;
             this.lane = lane;
         }
 
         @Override
-        public void put(Object element) throws InterruptedException {
+        public boolean put(Object element) throws InterruptedException {
+            boolean isAdded = false;
+            try {
+                isAdded = write(element);
+            } finally {
+                if (!isAdded) {
+                    onRejected.accept(element);
+                }
+            }
+            if (stopped) {
+                stopOrThrottleCaller();
+            }
+            return isAdded;
+        }
+
+        private boolean write(Object element) throws InterruptedException {
             if (!writing.tryLock()) {
                 writing.lockInterruptibly();
             }
             try {
-                lane.put(element);
+                return lane.put(element);
             } finally {
                 writing.unlock();
-            }
-            if (stopped) {
-                stopOrThrottleCaller();
             }
         }
 
@@ -133,8 +174,22 @@ public final class GeneratorPull extends Pull {
 
     @Override
     public Object next() throws Exception {
-        Object next = merger.next();
-        return next == Signal.END ? next : emit(next);
+        if (drained == null) {
+            try {
+                Object next = merger.next();
+                return next == Signal.END ? next : emit(next);
+            } catch (CancelledException e) {
+                if (!opening.run().drain().hasCaused(e)) {
+                    throw e;
+                }
+                drained = e;
+            }
+        }
+        Object next = overflow.poll();
+        if (next == null) {
+            throw drained;
+        }
+        return emit(next);
     }
 
     @Override

@@ -16,13 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class IteratorPull extends SourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;
-    private final OpeningContext opening;
     private @Nullable Callable<?> closeAction;
     private @Nullable Iterator<?> iterator;
     private long count;
 
     private IteratorPull(OpeningContext opening, Supplier<? extends Iterator<?>> opener, @Nullable Callable<?> closeAction) {
-        this.opening = opening;
+        super(opening);
         this.opener = opener;
         this.closeAction = closeAction;
     }
@@ -65,7 +64,7 @@ public final class IteratorPull extends SourcePull {
 
     @Override
     public void close(PipelineCloser closing) {
-        if (opening.isInner() && closing.keepsOpen(opening)) {
+        if (opening().isInner() && closing.keepsOpen(opening())) {
             return; // the stream may be the resource of the enclosing using
         }
         Callable<?> action = closeAction;

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
@@ -16,15 +17,16 @@ public final class LinePull extends SourcePull {
 
     private final LineReader reader;
 
-    private LinePull(LineReader reader) {
+    private LinePull(OpeningContext opening, LineReader reader) {
+        super(opening);
         this.reader = reader;
     }
 
     private static Stage of(LineReader reader, Trait... traits) {
         var once = new SingleUseGuard();
-        StageDescription.Opener opener = (_, _) -> {
+        StageDescription.Opener opener = (opening, _) -> {
             once.use("lines", reader.label());
-            return new LinePull(reader);
+            return new LinePull(opening, reader);
         };
         return StageDescription.source(reader.label(), opener, traits);
     }

@@ -1,7 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
-import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -14,16 +14,18 @@ import org.jspecify.annotations.Nullable;
 public final class PublisherPull extends SourcePull {
 
     private final SubscriberInbox inbox;
-    private final Segment segment;
+    private final SourceDrain drain;
 
     /**
      * The publisher, until the first call to {@link #next} subscribes to it. Null after that call, and always null for a processor's input.
      */
     private Flow.@Nullable Publisher<?> publisher;
 
-    private PublisherPull(SubscriberInbox inbox, Segment segment, Flow.@Nullable Publisher<?> publisher) {
+    private PublisherPull(OpeningContext opening, SubscriberInbox inbox, Flow.@Nullable Publisher<?> publisher) {
+        super(opening);
         this.inbox = inbox;
-        this.segment = segment;
+        this.drain = new SourceDrain(opening);
+        drain.onDrain(inbox::wake);
         this.publisher = publisher;
     }
 
@@ -34,7 +36,7 @@ public final class PublisherPull extends SourcePull {
     public static Stage of(Flow.Publisher<?> publisher) {
         return StageDescription.source(
                 "publisher",
-                (opening, capacity) -> new PublisherPull(new SubscriberInbox(capacity), opening.segment(), publisher),
+                (opening, capacity) -> new PublisherPull(opening, new SubscriberInbox(capacity), publisher),
                 Trait.UNREPEATABLE);
     }
 
@@ -47,7 +49,7 @@ public final class PublisherPull extends SourcePull {
         StageDescription.Opener opener = (opening, capacity) -> {
             once.useIn("Pipeline.processor", "subscribe to it once, and use the given pipeline only once in its function");
             inbox.setCapacity(capacity);
-            return new PublisherPull(inbox, opening.segment(), null);
+            return new PublisherPull(opening, inbox, null);
         };
         return StageDescription.source("processor", opener, Trait.UNREPEATABLE);
     }
@@ -60,12 +62,21 @@ public final class PublisherPull extends SourcePull {
             publisher = null;
             unsubscribed.subscribe(inbox);
         }
-        Object next = inbox.take(segment);
+        Object next = inbox.take(opening());
         return next == Signal.END ? next : emit(next);
+    }
+
+    /** Leaves the exception to the inbox, which first emits the elements that it has received. */
+    @Override
+    void onDrain() {
+        if (publisher != null) {
+            super.onDrain();
+        }
     }
 
     @Override
     public void close(PipelineCloser closing) {
+        drain.close();
         closing.run(() -> {
             inbox.close();
             return true;

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.pipeline.internal.graph.Downstream;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -12,13 +13,14 @@ public final class RangePull extends SourcePull {
     private final long end;
     private long position;
 
-    private RangePull(long first, long end) {
+    private RangePull(OpeningContext opening, long first, long end) {
+        super(opening);
         this.position = first;
         this.end = end;
     }
 
     public static Stage of(long first, long end) {
-        return StageDescription.source("range " + first + " to " + end, (_, _) -> new RangePull(first, end));
+        return StageDescription.source("range " + first + " to " + end, (opening, _) -> new RangePull(opening, first, end));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.source;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
-import dev.braid.pipeline.internal.graph.Segment;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import java.util.Objects;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Receives elements from a publisher and holds them for a pipeline.
  *
  * <p>Only the reading thread calls the subscription (Reactive Streams 2.7). That thread requests as many elements as the lane can hold, and
- * replenishes the demand when half of them have been taken. It cancels the subscription when the inbox is closed. The one exception is a
- * subscription that arrives after the inbox is closed. Such a subscription is cancelled on the publisher thread that delivers it.
+ * replenishes the demand when half of them have been taken. It cancels the subscription when the inbox is closed or drained. The one
+ * exception is a subscription that arrives after that, which is cancelled on the publisher thread that delivers it.
  */
 public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
@@ -116,11 +116,15 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     // The pipeline's side
 
     /** Returns the next element or {@link Signal#END}, waiting if necessary. Throws the publisher's failure after the last element. */
-    Object take(Segment segment) throws Exception {
+    Object take(OpeningContext opening) throws Exception {
         while (true) {
+            boolean isDraining = opening.isDraining();
+            if (isDraining) {
+                unsubscribe();
+            }
             // Request more elements only after the previous element has been passed on, because a synchronous publisher may block in
             // request().
-            if (needsDemand() && !lane.hasEnded()) {
+            if (!isDraining && needsDemand() && !lane.hasEnded()) {
                 request();
             }
             boolean ended = lane.hasEnded(); // read before polling: if the flag is set, an empty lane stays empty
@@ -132,9 +136,16 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
             if (ended) {
                 return end();
             }
-            segment.beforeWaiting();
-            gate.awaitOrCancel(this::isReady);
+            if (isDraining) {
+                opening.throwIfDraining();
+            }
+            opening.segment().beforeWaiting();
+            gate.awaitOrCancel(() -> isReady() || opening.isDraining());
         }
+    }
+
+    void wake() {
+        gate.wake();
     }
 
     private boolean needsDemand() {
@@ -162,6 +173,10 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** Cancels the subscription unless the publisher has terminated it. */
     void close() {
         lane.close();
+        unsubscribe();
+    }
+
+    private void unsubscribe() {
         Flow.Subscription current = subscription.getAndSet(CLOSED);
         if (current != null && (!lane.hasEnded() || endedByInbox)) {
             current.cancel();

@@ -4,9 +4,9 @@ import dev.braid.Context;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
-import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
@@ -16,22 +16,25 @@ import java.time.Duration;
 public final class TickPull extends Pull {
 
     private final long period;
-    private final Segment segment;
+    private final OpeningContext opening;
+    private final SourceDrain drain;
     private boolean started;
     private long due;
 
-    private TickPull(long period, Segment segment) {
+    private TickPull(OpeningContext opening, long period) {
         this.period = period;
-        this.segment = segment;
+        this.opening = opening;
+        this.drain = new SourceDrain(opening);
     }
 
     public static Stage of(Duration period) {
         long nanos = ArgumentChecks.nanos(period, "ticks", "period");
-        return StageDescription.source("ticks " + period, (opening, _) -> new TickPull(nanos, opening.segment()), Trait.UNREPEATABLE);
+        return StageDescription.source("ticks " + period, (opening, _) -> new TickPull(opening, nanos), Trait.UNREPEATABLE);
     }
 
     @Override
     public Object next() throws Exception {
+        opening.throwIfDraining();
         Host host = CurrentContext.host();
         if (!started) {
             started = true;
@@ -39,8 +42,11 @@ public final class TickPull extends Pull {
         }
         long remaining = due - host.nanoTime();
         if (remaining > 0) {
-            segment.beforeWaiting();
-            Context.sleep(Duration.ofNanos(remaining));
+            opening.segment().beforeWaiting();
+            drain.await(() -> {
+                Context.sleep(Duration.ofNanos(remaining));
+                return true;
+            });
         } else {
             Context.current().throwIfCancelled();
         }
@@ -49,5 +55,7 @@ public final class TickPull extends Pull {
     }
 
     @Override
-    public void close(PipelineCloser closing) {}
+    public void close(PipelineCloser closing) {
+        drain.close();
+    }
 }

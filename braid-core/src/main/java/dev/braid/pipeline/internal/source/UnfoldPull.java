@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.TaskFunction;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -17,7 +18,8 @@ public final class UnfoldPull extends SourcePull {
     private final TaskFunction<Object, Optional<Step>, Exception> function;
     private Object state;
 
-    private UnfoldPull(Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
+    private UnfoldPull(OpeningContext opening, Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
+        super(opening);
         this.state = first;
         this.function = function;
     }
@@ -26,7 +28,7 @@ public final class UnfoldPull extends SourcePull {
     public record Step(Object element, Object state) {}
 
     public static Stage of(Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
-        return StageDescription.source("unfold", (_, _) -> new UnfoldPull(first, function), Trait.UNREPEATABLE);
+        return StageDescription.source("unfold", (opening, _) -> new UnfoldPull(opening, first, function), Trait.UNREPEATABLE);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.AbortFlag;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.ElementOrigin;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -36,18 +37,22 @@ public final class FlatMapPull extends FusedPull {
     /** How many elements this stage had emitted when {@link #inner} was opened. */
     private long emittedBefore;
 
-    private FlatMapPull(Pull upstream, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
+    private FlatMapPull(Pull upstream, ElementOrigin ofInput, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
         super(upstream);
         this.opening = opening;
-        this.ofInner = opening.areFailuresHandled() ? opening.withAbortFlag(abort) : opening;
+        OpeningContext inside = opening.withOrigin(opening.origin().newInner(ofInput));
+        this.ofInner = opening.areFailuresHandled() ? inside.withAbortFlag(abort) : inside;
         this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
         this.function = function;
         this.reader = opening.newLateReader();
     }
 
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {
-        StageDescription.Opener opener = (opening, _) ->
-                new FlatMapPull(opening.withDiscards(opening.discards().upstreamOfProducer()).open(input), opening, function);
+        StageDescription.Opener opener = (opening, _) -> {
+            ElementOrigin ofInput = opening.origin().newInput();
+            Pull upstream = opening.withDiscards(opening.discards().upstreamOfProducer()).withOrigin(ofInput).open(input);
+            return new FlatMapPull(upstream, ofInput, opening, function);
+        };
         return StageDescription.of("flatMap", input, opener, Trait.READS_LATER);
     }
 
@@ -80,6 +85,10 @@ public final class FlatMapPull extends FusedPull {
             } catch (Throwable t) {
                 if (opening.segment().hasSinkFailed()) {
                     throw t; // the sink failed, so do not blame the element
+                }
+                if (opening.run().drain().hasCaused(t)) {
+                    opening.abortRun();
+                    throw t;
                 }
                 return abort.isSet() || emitted() > emittedBefore ? abortRun(t) : failElement(open, t);
             }

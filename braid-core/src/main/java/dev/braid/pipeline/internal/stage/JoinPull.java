@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.Branches;
+import dev.braid.pipeline.internal.graph.ElementOrigin;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -37,13 +38,14 @@ final class JoinPull extends Pull {
     static Stage of(SplitterStage splitter, List<String> edges, BranchesFactory factory, Stage joined, boolean areAllRead) {
         StageDescription.Opener opener = (opening, capacity) -> {
             Branches branches = opening.register(splitter, factory.open(opening.forStage(splitter), edges));
-            OpeningContext inner = opening.withBranches(splitter, branches);
+            ElementOrigin ofInput = opening.origin().newInput();
+            OpeningContext inner = opening.withBranches(splitter, branches).withOrigin(opening.origin().newInner(ofInput));
             if (!areAllRead) {
                 inner = inner.withUnreadBranches(branches);
                 branches.setLaterReaders(inner.unreadBranches());
             }
             Pull pull = inner.open(joined, capacity);
-            branches.openInput(opening, splitter.input());
+            branches.openInput(opening.withOrigin(ofInput), splitter.input());
             return new JoinPull(branches, pull);
         };
         Trait[] traits = joined.unnamed().has(Trait.FILLED_BY_TASK) ? new Trait[] {Trait.FILLED_BY_TASK} : new Trait[0];

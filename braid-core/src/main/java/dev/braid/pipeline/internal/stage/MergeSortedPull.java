@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads from an input only after that input's
@@ -33,6 +34,7 @@ public final class MergeSortedPull extends Pull {
     private final List<Head> heads = new ArrayList<>();
 
     private final Comparator<Head> lastFirst;
+    private final OpeningContext opening;
 
     /** The next element of an input. */
     private record Head(Object element, SortedInput input) {}
@@ -44,6 +46,7 @@ public final class MergeSortedPull extends Pull {
         for (Pull pull : opening.openAll(stages)) {
             inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.failureHandling())));
         }
+        this.opening = opening;
         this.unread = new ArrayDeque<>(inputs);
         this.lastFirst = Comparator.comparing((Head head) -> Ownership.valueOf(head.element), order)
                 .thenComparingInt(head -> head.input.number)
@@ -59,7 +62,7 @@ public final class MergeSortedPull extends Pull {
     public Object next() throws Exception {
         while (!unread.isEmpty()) {
             SortedInput input = unread.element();
-            Object next = input.pull.next();
+            Object next = read(input);
             if (next == Signal.END) {
                 unread.remove();
                 // Close the exhausted input now. Otherwise, a task that feeds it might block forever on a full buffer.
@@ -84,6 +87,16 @@ public final class MergeSortedPull extends Pull {
     }
 
     /** Inserts an element in sorted order. The comparator may throw, so the list is modified only after all comparisons. */
+    private Object read(SortedInput input) throws Exception {
+        try {
+            return input.pull.next();
+        } catch (Throwable t) {
+            Stream<SortedInput> open = Stream.concat(unread.stream().skip(1), heads.stream().map(Head::input));
+            DrainedInputs.finishAfter(t, opening, open.map(SortedInput::pull).toList());
+            throw t;
+        }
+    }
+
     private void insert(Head head) {
         // The search never finds a match, because each input has only one head.
         heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head);

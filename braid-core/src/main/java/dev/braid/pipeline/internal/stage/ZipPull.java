@@ -20,6 +20,7 @@ public final class ZipPull extends Pull {
     private final Pull left;
     private final Pull right;
     private final ElementFailures failures;
+    private final OpeningContext opening;
 
     /** Whether the right input has ended. */
     private boolean rightEnded;
@@ -29,6 +30,7 @@ public final class ZipPull extends Pull {
         this.left = opening.stoppingEarly().open(first);
         this.right = opening.stoppingEarly().open(second);
         this.failures = new ElementFailures("zip", left, opening.failureHandling());
+        this.opening = opening;
         this.function = function;
     }
 
@@ -40,7 +42,13 @@ public final class ZipPull extends Pull {
 
     @Override
     public Object next() throws Exception {
-        Object first = rightEnded ? Signal.END : left.next();
+        Object first;
+        try {
+            first = rightEnded ? Signal.END : left.next();
+        } catch (Throwable t) {
+            DrainedInputs.finishAfter(t, opening, List.of(right));
+            throw t;
+        }
         if (first == Signal.END) {
             return first;
         }
@@ -49,6 +57,7 @@ public final class ZipPull extends Pull {
             second = right.next();
         } catch (Throwable t) {
             Ownership.release(first);
+            DrainedInputs.finishAfter(t, opening, List.of(left));
             throw t;
         }
         rightEnded = second == Signal.END;

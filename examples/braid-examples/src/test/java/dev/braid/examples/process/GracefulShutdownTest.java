@@ -4,11 +4,14 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Outcomes;
 import dev.braid.Retry;
+import dev.braid.channel.Channel;
 import dev.braid.examples.Scenario;
 import dev.braid.examples.Scenario.Ending;
 import dev.braid.examples.process.GracefulShutdown;
@@ -46,6 +49,21 @@ class GracefulShutdownTest {
 
             assertThat(program.waitFor()).isEqualTo(143);
             assertThat(program.inputReader().lines()).containsExactly("undid first", "cleaned up");
+        } finally {
+            program.destroyForcibly();
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
+    void SIGTERM_lets_a_running_task_finish_and_starts_no_other() throws Exception {
+        Process program = start(DrainsOnSignal.class);
+        try {
+            assertThat(program.inputReader().lines().anyMatch("running"::equals)).isTrue();
+            program.toHandle().destroy();
+
+            assertThat(program.waitFor()).isEqualTo(143);
+            assertThat(program.inputReader().lines()).containsExactly("[first]");
         } finally {
             program.destroyForcibly();
         }
@@ -108,6 +126,23 @@ class GracefulShutdownTest {
         private static void cleanUp() throws InterruptedException {
             Thread.sleep(100); // simulates a slow flush
             IO.println("cleaned up");
+        }
+    }
+
+    static final class DrainsOnSignal {
+
+        private DrainsOnSignal() {}
+
+        public static void main(String[] args) throws Exception {
+            GracefulShutdown.drain(ofHours(1), ofHours(1), () -> {
+                Context session = Context.current();
+                IO.println(Outcomes.successes(FanOut.limit(1).outcomes(List.of("first", "second"), id -> {
+                    IO.println("running");
+                    Pipeline<Object> untilDrained = Pipeline.from(Channel.rendezvous());
+                    assertThatThrownBy(() -> session.run(untilDrained::count)).isInstanceOf(CancelledException.class);
+                    return id;
+                })));
+            });
         }
     }
 

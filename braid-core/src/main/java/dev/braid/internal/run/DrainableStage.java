@@ -1,0 +1,21 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.crew.IteratorSource;
+
+/** What a {@link Drainer} needs to know about a parallel stage. */
+public record DrainableStage(PipelineDrain pipeline, IteratorSource input, Origin origin) {
+
+    /** The stages upstream. */
+    public interface Origin {
+
+        /** Returns whether the elements come from another parallel stage. If so, only the stage's own failure drains it. */
+        boolean followsParallelStage();
+
+        /** Makes the pipeline's drain stop every source upstream, because the stage will start nothing more. */
+        void onStageFailed();
+    }
+
+    boolean isFirst() {
+        return !origin.followsParallelStage();
+    }
+}
