@@ -54,9 +54,9 @@
  * late are returned to the caller and counted again. That tolerance grows for large tasks and slow links, and doubles for a minute after it
  * is exceeded. These corrections do not apply to rates of 100,000 tasks per second or more.
  *
- * <p>A task on a member cannot reach its caller's rate: {@code settle} throws, and {@code pause} affects only the member's JVM and logs a
- * warning. A rate that the member uses for its own local calls works as usual. To settle or pause the caller's rate, let a local task under
- * that rate make a remote call with a single element.
+ * <p>A task on a member cannot reach its caller's rate: {@code settle} throws, and {@code pause} and {@code resize} affect only the
+ * member's JVM and log a warning. A rate that the member uses for its own local calls works as usual. To settle, pause or resize the
+ * caller's rate, let a local task under that rate make a remote call with a single element.
  *
  * <p>If a local task starts with such a call, the task takes new tokens for a rerun or after waiting through an outage, but not after
  * waiting for a resource or a shared limit. In two cases, tokens are taken only once. One is {@code Rate.call}, which limits only the start

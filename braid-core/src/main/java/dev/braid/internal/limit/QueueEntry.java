@@ -48,6 +48,9 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Whether the attempt must still check other rate limits after this rate limit has served it. */
     boolean needsOtherRates;
 
+    /** Null unless the attempt has had to wait for another limit since this rate limit served it. */
+    @Nullable RateLease rateLease;
+
     /** Runs under the limit's lock when a pool grants the permits, or when a rate limiter cannot supply the tokens before the deadline. */
     Runnable listener = () -> {};
 

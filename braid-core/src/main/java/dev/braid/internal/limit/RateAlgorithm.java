@@ -2,7 +2,8 @@ package dev.braid.internal.limit;
 
 /**
  * Counts the tokens of a {@link dev.braid.Rate}. An attempt is charged tokens when it starts, and the tokens are replenished over time. A
- * charge may exceed the available tokens; the debt then delays later attempts. Not thread-safe.
+ * charge may exceed the available tokens; the debt then delays later attempts. Not thread-safe, except for the methods that
+ * only read the limit.
  */
 public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
 
@@ -19,6 +20,12 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
 
     /** Returns a new bucket with the same average rate and capacity. */
     TokenBucket newBucket();
+
+    /** Returns the number of tokens that are replenished in each period. */
+    int permits();
+
+    /** Changes the number of tokens per period from now on. Charges and debts carry over. */
+    void resize(long now, int permits);
 
     /** Returns the maximum number of tokens that can be available at once. */
     int capacity();

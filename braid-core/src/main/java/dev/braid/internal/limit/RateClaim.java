@@ -1,10 +1,8 @@
 package dev.braid.internal.limit;
 
 import dev.braid.internal.host.Host;
-import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import dev.braid.internal.run.TaskWorker;
-import dev.braid.internal.text.Durations;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +37,8 @@ final class RateClaim {
     private long checkedAt;
     private long expectedWait;
 
-    /** Cancels the reservation if the attempt waits too long for another rate limit or for permits. */
-    private @Nullable Timer lease;
-
-    private long leaseNanos;
+    /** The length of the most recent lease, as a multiple of the limiter's refill time. */
+    private double leaseRefills;
 
     RateClaim(RateLimiter limiter, long cost, Host host) {
         this.limiter = limiter;
@@ -127,14 +123,15 @@ final class RateClaim {
     /** Limits how long the attempt may keep an existing reservation while waiting for {@code bottleneck}. */
     void startLease(RateClaim bottleneck) {
         QueueEntry reservation = entry;
-        if (reservation == null || lease != null) {
+        if (reservation == null || reservation.rateLease != null) {
             return;
         }
-        leaseNanos = Math.clamp(2 * leaseNanos, limiter.refillNanos(), Durations.MAX_NANOS);
-        if (bottleneck.expectedWait > leaseNanos) {
+        double refills = Math.max(1, 2 * leaseRefills);
+        leaseRefills = refills;
+        if (bottleneck.expectedWait > limiter.nanosForRefills(refills)) {
             limiter.withdraw(reservation);
         } else {
-            reserveFor(leaseNanos, reservation);
+            limiter.lease(reservation, () -> limiter.nanosForRefills(refills));
         }
     }
 
@@ -143,24 +140,18 @@ final class RateClaim {
      * lease.
      */
     void startShortLease() {
-        if (entry != null && lease == null) {
-            reserveFor(limiter.nanosFor(1), entry);
+        if (entry != null && entry.rateLease == null) {
+            limiter.lease(entry, () -> limiter.nanosFor(1));
         }
-    }
-
-    private void reserveFor(long nanos, QueueEntry reservation) {
-        lease = host.schedule(nanos, () -> limiter.withdraw(reservation));
-        limiter.onBlockedElsewhere(reservation);
     }
 
     /** Leaves the queue or releases the reservation, if any. */
     void withdraw() {
-        if (lease != null) {
-            lease.cancel();
-            lease = null;
-        }
         if (entry != null) {
             limiter.withdraw(entry);
+            if (entry.rateLease != null) {
+                entry.rateLease.cancel(); // only now can a resize no longer replace the lease's timer
+            }
         }
     }
 

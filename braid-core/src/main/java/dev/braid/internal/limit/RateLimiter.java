@@ -7,6 +7,7 @@ import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import dev.braid.internal.text.Durations;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,31 @@ public final class RateLimiter {
         }
     }
 
+    /** Returns the number of tokens per period. */
+    public int permits() {
+        return algorithm.permits();
+    }
+
+    /** Changes the number of tokens per period, and serves the waiters accordingly. Attempts check their reservations when they start. */
+    public synchronized void resize(int permits) {
+        if (permits == algorithm.permits()) {
+            return;
+        }
+        long now = host == null ? 0 : host.nanoTime(); // not the caller's clock: switching to it would make all tokens available
+        forgetPauseIfRecovered(now);
+        algorithm.resize(now, permits);
+        if (pause != null) {
+            pause.follow(now, algorithm);
+        }
+        for (QueueEntry entry = reservations.first(); entry != null; entry = reservations.next(entry)) {
+            if (entry.rateLease != null) {
+                entry.rateLease.shorten();
+            }
+        }
+        requeueUnreachable();
+        serve();
+    }
+
     public RateUsage usage() {
         return usage;
     }
@@ -116,7 +142,11 @@ public final class RateLimiter {
 
     /** Returns how long it takes to replenish all tokens. */
     long refillNanos() {
-        return nanosFor(algorithm.capacity());
+        return nanosForRefills(1);
+    }
+
+    long nanosForRefills(double refills) {
+        return nanosFor(refills * algorithm.capacity());
     }
 
     /**
@@ -162,9 +192,7 @@ public final class RateLimiter {
     synchronized void refund(Host clock, Charge charge, long tokens, long announced) {
         charge.refund(now(clock), tokens);
         if (!getsRefunds || tokens > announced) { // reconsider the unreachable entries, unless isUnreachable anticipated this refund
-            for (QueueEntry entry = unreachable.first(); entry != null; entry = unreachable.first()) {
-                waiting.main().place(entry);
-            }
+            requeueUnreachable();
         }
         getsRefunds = true;
         serve();
@@ -215,8 +243,12 @@ public final class RateLimiter {
         }
     }
 
-    /** Called when the attempt that holds {@code reservation} finds that it must wait for another rate limit or for permits. */
-    synchronized void onBlockedElsewhere(QueueEntry reservation) {
+    /**
+     * Called when the attempt that holds {@code reservation} finds that it must wait for another rate limit or for permits. Cancels the
+     * reservation after the time that {@code nanos} computes from the current limit.
+     */
+    synchronized void lease(QueueEntry reservation, LongSupplier nanos) {
+        reservation.rateLease = new RateLease(reservation.host(), nanos, () -> withdraw(reservation));
         if (checking == reservation) {
             checking = null;
             serve();
@@ -276,6 +308,13 @@ public final class RateLimiter {
     }
 
     @GuardedBy("this")
+    private void requeueUnreachable() {
+        for (QueueEntry entry = unreachable.first(); entry != null; entry = unreachable.first()) {
+            waiting.main().place(entry);
+        }
+    }
+
+    @GuardedBy("this")
     private void grant(QueueEntry entry) {
         waiting.remove(entry);
         reservations.addSorted(entry, WaitLine.BY_POSITION);
@@ -310,10 +349,15 @@ public final class RateLimiter {
         if (tokens > algorithm.capacity()) {
             return UNKNOWN;
         }
+        forgetPauseIfRecovered(now);
+        return Math.max(algorithm.nanosUntil(now, tokens), pause == null ? 0 : pause.nanosUntil(now, tokens));
+    }
+
+    @GuardedBy("this")
+    private void forgetPauseIfRecovered(long now) {
         if (pause != null && pause.hasRecovered(now)) {
             pause = null;
         }
-        return Math.max(algorithm.nanosUntil(now, tokens), pause == null ? 0 : pause.nanosUntil(now, tokens));
     }
 
     @GuardedBy("this")

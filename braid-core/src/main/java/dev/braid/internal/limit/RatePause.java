@@ -39,6 +39,11 @@ final class RatePause {
         pace.refund(now + nanosLeft(now), tokens);
     }
 
+    /** Adopts the new limit of {@code rate} for the rest of the recovery. */
+    void follow(long now, RateAlgorithm rate) {
+        pace.resize(now + nanosLeft(now), rate.permits(), rate.capacity());
+    }
+
     boolean hasRecovered(long now) {
         return nanosUntil(now, pace.capacity()) == 0;
     }

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 
 /**
- * Records how a rate limit is used in this JVM, in order to detect ineffective pauses by tasks on a cluster member. A pause is ineffective
- * if the rate limit is unused in this JVM. A pause is also ineffective if the rate limit is used only for calls to the cluster, and not by
- * any task on the member. In that case, the pause does not reach the other callers, because they have their own copies of the rate limit.
+ * Records how a rate limit is used in this JVM, in order to detect when a task on a cluster member pauses or resizes it to no effect. Such
+ * a change is ineffective if the rate limit is unused in this JVM, or is used only for calls to the cluster and not by any task on the
+ * member. In that case, the change does not reach the other callers, because they have their own copies of the rate limit.
  */
 public final class RateUsage {
 
@@ -34,8 +34,8 @@ public final class RateUsage {
         record(Use.CLUSTER_CALLS, context);
     }
 
-    /** Returns whether to warn that pausing this rate limit on a member is ineffective. Returns true at most once. */
-    boolean shouldWarnOfPause() {
+    /** Returns whether to warn that changing this rate limit on a member is ineffective. Returns true at most once. */
+    boolean shouldWarnOfChange() {
         Use known = use.get();
         return (known == Use.NONE || known == Use.CLUSTER_CALLS) && warned.compareAndSet(false, true);
     }

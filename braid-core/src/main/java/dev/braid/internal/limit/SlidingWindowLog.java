@@ -13,19 +13,23 @@ import java.util.Objects;
  *
  * <p>Tokens that do not fit into the window become a debt. As entries expire, the debt takes their place in the log, so it counts toward
  * the next period.
+ *
+ * <p>After the limit is lowered, the log may hold more tokens than the limit. This <em>surplus</em> expires on schedule, and nothing takes
+ * its place. Treating it as a debt would count tokens twice that were within the limit when they were used.
  */
 public final class SlidingWindowLog implements RateAlgorithm {
 
     static final int MAX_ENTRIES = 10_000;
 
-    private final int permits;
     private final long period;
-    private final int minTokensPerEntry;
+
+    /** The current limit; written under the limiter's lock, and read without it for estimates, messages and metrics. */
+    private volatile int permits;
 
     /** Oldest first. */
     private final IntrusiveList<Entry> log = new IntrusiveList<>();
 
-    /** The sum of the entries' tokens. It equals {@link #permits} while there is a debt. */
+    /** The sum of the entries' tokens. It is at least {@link #permits} while there is a debt. */
     private long logged;
 
     private long debt;
@@ -75,7 +79,6 @@ public final class SlidingWindowLog implements RateAlgorithm {
     public SlidingWindowLog(int permits, long period) {
         this.permits = permits;
         this.period = period;
-        this.minTokensPerEntry = Math.ceilDiv(permits, MAX_ENTRIES);
     }
 
     @Override
@@ -87,6 +90,18 @@ public final class SlidingWindowLog implements RateAlgorithm {
     @Override
     public TokenBucket newBucket() {
         return new TokenBucket(permits, period, permits);
+    }
+
+    @Override
+    public int permits() {
+        return permits;
+    }
+
+    @Override
+    public void resize(long now, int newPermits) {
+        expire(now);
+        permits = newPermits;
+        logDebt(now);
     }
 
     @Override
@@ -106,7 +121,8 @@ public final class SlidingWindowLog implements RateAlgorithm {
         if (missing <= 0) {
             return 0;
         }
-        long wholePeriods = (missing - 1) / permits;
+        long surplus = Math.max(0, logged - permits);
+        long wholePeriods = (missing - surplus - 1) / permits;
         Entry entry = Objects.requireNonNull(log.first());
         for (long rest = missing - wholePeriods * permits - entry.tokens; rest > 0; rest -= entry.tokens) {
             entry = Objects.requireNonNull(log.next(entry));
@@ -151,20 +167,26 @@ public final class SlidingWindowLog implements RateAlgorithm {
 
     private void expire(long now) {
         moveEntries(now + 1, now); // in case the clock was set back
+        expireDownTo(permits, now); // a surplus must not be carried into the skipped periods
         skipPeriodsOfDebt(now);
-        for (Entry oldest = log.first(); oldest != null && now - oldest.chargedAt >= period; oldest = log.first()) {
+        expireDownTo(0, now);
+        logDebt(now); // in case an earlier call ran out of memory while allocating an entry
+    }
+
+    /** Replaces expired entries with debt, if there is any, for as long as the log holds more than {@code tokens}. */
+    private void expireDownTo(int tokens, long now) {
+        for (Entry oldest = log.first(); oldest != null && logged > tokens && now - oldest.chargedAt >= period; oldest = log.first()) {
             subtract(oldest, oldest.tokens);
             logDebt(oldest.chargedAt + period);
         }
-        logDebt(now); // in case an earlier call ran out of memory while allocating an entry
     }
 
     /** Moves as much of the debt as will fit into the log, and returns the number of tokens moved. */
     private int logDebt(long at) {
-        int fitting = (int) Math.min(debt, permits - logged);
+        int fitting = (int) Math.min(debt, Math.max(0, permits - logged));
         if (fitting > 0) {
             Entry entry = log.last();
-            if (entry == null || entry.tokens >= minTokensPerEntry) {
+            if (entry == null || (long) entry.tokens * MAX_ENTRIES >= permits) {
                 entry = new Entry();
                 log.add(entry);
             }

@@ -6,9 +6,13 @@ import java.math.BigInteger;
 /** A token bucket that replenishes tokens one at a time, at even intervals. This is the generic cell rate algorithm (ITU-T I.371). */
 public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
 
-    private final int permits;
     private final long period;
-    private final int burst;
+    private final int initialPermits;
+    private final int initialBurst;
+
+    // The current limit; written under the limiter's lock, and read without it for estimates, messages and metrics.
+    private volatile int permits;
+    private volatile int burst;
 
     /**
      * The number of tokens that have not been replenished. This number exceeds the burst size if there is a debt. Stored as a count,
@@ -36,8 +40,10 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
      * @param burst the capacity
      */
     public TokenBucket(int permits, long period, int burst) {
-        this.permits = permits;
         this.period = period;
+        this.initialPermits = permits;
+        this.initialBurst = burst;
+        this.permits = permits;
         this.burst = burst;
     }
 
@@ -49,6 +55,36 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     @Override
     public TokenBucket newBucket() {
         return withBurst(burst);
+    }
+
+    @Override
+    public int permits() {
+        return permits;
+    }
+
+    /**
+     * Below the initial rate, the burst shrinks in proportion. A burst that matches a service's quota would otherwise exceed the lower
+     * quota after every idle period. The burst never grows beyond its initial size, which may be all that the service accepts at once.
+     */
+    @Override
+    public void resize(long now, int newPermits) {
+        resize(now, newPermits, Math.clamp((long) initialBurst * newPermits / initialPermits, 1, initialBurst));
+    }
+
+    /** Keeps the tokens that are available, as far as they fit, and the fraction of the next token that has accumulated. */
+    void resize(long now, int newPermits, int newBurst) {
+        refill(now);
+        // In units of 1/period tokens. The conversion is exact, so that frequent changes neither gain nor lose tokens.
+        long missing = returnAt - now < 0 ? 0 : (returnAt - now) * permits + remainder;
+        returnAt = now + missing / newPermits;
+        remainder = missing % newPermits;
+        permits = newPermits;
+        if (newBurst > burst) {
+            charge(now, newBurst - burst); // the added capacity starts empty
+        } else if (newBurst < burst) {
+            refund(now, burst - newBurst); // the empty capacity is removed first
+        }
+        burst = newBurst;
     }
 
     @Override

@@ -76,6 +76,9 @@ final class RateGate {
     boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, ClusterSideEffects changes) {
         Pacing pacing = task.pacing;
         if (pacing == null) {
+            if (task.run.hasRates()) { // they are too high to need tracking, but may have been lower before a resize
+                task.run.capacity.limitAhead(Integer.MAX_VALUE);
+            }
             return true;
         }
         RemoteTokens tokens = pacing.tokens;

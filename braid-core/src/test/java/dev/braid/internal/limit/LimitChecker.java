@@ -16,6 +16,7 @@ import dev.braid.internal.limit.LimitProgram.LimitUser;
 import dev.braid.internal.limit.LimitProgram.LimitedCall;
 import dev.braid.internal.limit.LimitProgram.PoolResize;
 import dev.braid.internal.limit.LimitProgram.RateOutage;
+import dev.braid.internal.limit.LimitProgram.RateResize;
 import dev.braid.internal.limit.LimitProgram.RateSpec;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
@@ -101,6 +102,7 @@ final class LimitChecker {
     private void apply(LimitChange change) {
         switch (change) {
             case PoolResize(_, int pool, int size) -> pools.get(pool).resize(size);
+            case RateResize(_, int rate, int tokens) -> rates.get(rate).resize(tokens);
             case RateOutage(_, int rate, int millis) -> rates.get(rate).pause(ofMillis(millis));
         }
     }

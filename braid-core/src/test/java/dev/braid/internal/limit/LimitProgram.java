@@ -38,6 +38,8 @@ record LimitProgram(List<PoolSpec> pools, List<RateSpec> rates, List<LimitUser> 
 
     record PoolResize(int at, int pool, int size) implements LimitChange {}
 
+    record RateResize(int at, int rate, int tokens) implements LimitChange {}
+
     record RateOutage(int at, int rate, int millis) implements LimitChange {}
 
     static LimitProgram draw(Random random) {
@@ -52,6 +54,9 @@ record LimitProgram(List<PoolSpec> pools, List<RateSpec> rates, List<LimitUser> 
             program.changes.add(rates.isEmpty() || random.nextBoolean()
                     ? new PoolResize(at, random.nextInt(pools.size()), random.nextInt(1, 7))
                     : new RateOutage(at, random.nextInt(rates.size()), random.nextInt(30_000)));
+        }
+        for (int i = rates.isEmpty() ? 0 : random.nextInt(6); i > 0; i--) {
+            program.changes.add(new RateResize(random.nextInt(20_000), random.nextInt(rates.size()), random.nextInt(1, 17)));
         }
         return program;
     }

@@ -123,6 +123,20 @@ class ClusterRateTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    @InVirtualTime
+    void starts_on_members_follow_a_rate_limit_that_is_raised_and_then_lowered(Needs needs) throws Exception {
+        Rate rate = Rate.slidingWindow(10, ofSeconds(1));
+        BackgroundThread.startAfter(ofMillis(1_500), () -> rate.resize(30));
+        BackgroundThread.startAfter(ofMillis(3_700), () -> rate.resize(5));
+
+        needs.of(CALLS.withRate(rate), cluster()).forEach(numbers(120), _ -> Journal.work(ofMillis(20)));
+
+        assertThat(maxStartsPerSecond()).isEqualTo(30);
+        assertThat(Journal.entries()).filteredOn(entry -> entry.start().toSeconds() == 5).hasSize(5);
+    }
+
+    @ParameterizedTest
     @MethodSource("policies")
     @InVirtualTime
     void the_rate_limit_applies_to_reruns_after_a_member_crashes(Needs needs, Pace pace) throws Exception {
@@ -272,6 +286,17 @@ class ClusterRateTest {
         CALLS.withRate(Rate.of(1_000, ofSeconds(1))).on(new LossyEngine(1, 0)).forEach(numbers(1_000), _ -> {});
 
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // sending one task per slot per round trip would take 10 s
+        Context.sleep(ofSeconds(1));
+    }
+
+    @VirtualTimeTest
+    void tasks_are_sent_ahead_once_their_rate_limit_is_raised_too_high_to_need_tracking() throws Exception {
+        Rate rate = Rate.slidingWindow(1, ofSeconds(1));
+        BackgroundThread.startAfter(ofMillis(2_500), () -> rate.resize(1_000_000));
+
+        CALLS.withRate(rate).on(new LossyEngine(1, 0)).forEach(numbers(1_000), _ -> {});
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(6)); // sending one task per slot per round trip would take 10 s
         Context.sleep(ofSeconds(1));
     }
 

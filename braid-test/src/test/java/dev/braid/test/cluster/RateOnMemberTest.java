@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests calls to {@code Rate.pause} and {@code Rate.settle} from tasks that run on members. */
+/** Tests calls to {@code Rate.pause}, {@code Rate.resize} and {@code Rate.settle} from tasks that run on members. */
 class RateOnMemberTest {
 
     /** Static because tasks are serialized and so cannot capture the rate limit. */
@@ -54,6 +54,15 @@ class RateOnMemberTest {
 
         assertThat(log).singleElement().asString().contains("Rate.pause", "cluster", "local task under the rate");
         assertThat(rate.call(VirtualTime::elapsed)).isGreaterThanOrEqualTo(ofSeconds(5));
+    }
+
+    @VirtualTimeTest
+    void a_resize_on_a_member_warns_once_that_callers_cannot_see_it() throws Exception {
+        RemoteFanOut remote = CALLS.withRate(rate).on(TestCluster.of("a", "b"));
+
+        List<String> log = LogLines.record(() -> remote.forEach(numbers(3), _ -> rate.resize(2_000)));
+
+        assertThat(log).singleElement().asString().contains("Rate.resize", "cluster", "local task under the rate");
     }
 
     enum OwnUse { AROUND_THE_PAUSE, AFTER_THE_PAUSE, OUTSIDE_OF_TASKS, ALSO_FOR_THE_CALL }
