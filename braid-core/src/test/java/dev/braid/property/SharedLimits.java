@@ -7,6 +7,7 @@ import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 /** Holds the permits, rate limit and retry budget that all runs in a tree share, and checks that the runs never exceed those limits. */
 final class SharedLimits {
@@ -16,17 +17,24 @@ final class SharedLimits {
 
     private static final Duration RATE_PERIOD = Duration.ofMillis(10);
     private static final int RATE_PERMITS = 2;
+    private static final int MAX_RATE_PERMITS = 4;
     private static final int BUDGET = 2;
     private static final double BUDGET_FRACTION = 0.5;
 
-    /** The start time of a rate-limited attempt, and the total CPU time that threads had used by then, both in nanoseconds. */
-    private record RateLimitedStart(long at, long spent) {}
+    /**
+     * The start of a rate-limited attempt.
+     *
+     * @param spent the total CPU time that threads had used by then, in nanoseconds
+     * @param earned the tokens that the rate had replenished by then, multiplied by its period in nanoseconds
+     */
+    private record RateLimitedStart(long at, long spent, long earned) {}
 
     private final VirtualTimeHost host;
     private final int total;
     private final int burst;
     private final Permits permits;
     private final Rate rate;
+    private final Random rateChanges;
     private final RetryBudget budget = RetryBudget.of(BUDGET_FRACTION, BUDGET);
     private final List<RateLimitedStart> turns = new ArrayList<>();
 
@@ -42,6 +50,7 @@ final class SharedLimits {
         this.burst = tree.burst();
         this.permits = Permits.of(total);
         this.rate = Rate.of(RATE_PERMITS, RATE_PERIOD).burst(burst);
+        this.rateChanges = new Random(tree.schedule());
     }
 
     long now() {
@@ -71,17 +80,20 @@ final class SharedLimits {
         held -= Math.min(weight, total);
     }
 
-    /** Records the start of a rate-limited attempt, and checks that the rate has not been exceeded. */
+    /** Records the start of a rate-limited attempt, and checks that the rate has not been exceeded. Some attempts then resize the rate. */
     void recordRateLimitedStart(Call call) {
-        turns.add(new RateLimitedStart(now(), host.spent()));
-        double interval = (double) RATE_PERIOD.toNanos() / RATE_PERMITS;
+        long earned = turns.isEmpty() ? 0 : turns.getLast().earned() + (now() - turns.getLast().at()) * rate.limit();
+        turns.add(new RateLimitedStart(now(), host.spent(), earned));
         for (int i = 0; i < turns.size(); i++) {
             // Allow for CPU time: a busy thread delays attempts that already have their tokens, so those attempts may start closer
             // together.
-            double window = (double) now() - turns.get(i).at() + turns.get(i).spent();
+            long allowed = earned - turns.get(i).earned() + (turns.get(i).spent() + 1) * MAX_RATE_PERMITS;
             int begun = turns.size() - i;
-            boolean isWithinRate = (begun - burst) * interval <= window + 1;
-            call.require(isWithinRate, "rate: no more attempts begin in any period than it allows", begun, window);
+            boolean isWithinRate = (begun - burst) * RATE_PERIOD.toNanos() <= allowed;
+            call.require(isWithinRate, "rate: no more attempts begin in any period than it allows", begun, now() - turns.get(i).at());
+        }
+        if (rateChanges.nextInt(3) == 0) {
+            rate.resize(rateChanges.nextInt(1, MAX_RATE_PERMITS + 1));
         }
     }
 
