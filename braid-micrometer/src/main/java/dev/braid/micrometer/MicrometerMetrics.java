@@ -2,6 +2,7 @@ package dev.braid.micrometer;
 
 import dev.braid.Observer;
 import dev.braid.Permits;
+import dev.braid.Rate;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,8 +30,8 @@ import java.util.function.Function;
  *
  * <h2>Metric reference</h2>
  *
- * <p>The {@code braid.permit} metrics have the tag {@code braid.permit.name}, and require {@link #watch}. All others have
- * {@code braid.run.name}. Histogram buckets range from 1 ms to 100 s in a 1, 2.5, 5 sequence.
+ * <p>The {@code braid.permit} and {@code braid.rate} metrics require {@code watch}, and have the tag {@code braid.permit.name} or
+ * {@code braid.rate.name}. All others have {@code braid.run.name}. Histogram buckets range from 1 ms to 100 s in a 1, 2.5, 5 sequence.
  *
  * <table class="striped">
  * <caption>Metrics</caption>
@@ -52,6 +53,7 @@ import java.util.function.Function;
  * <tr><td>{@code braid.permit.waiting}</td><td>gauge</td><td>Tasks and calls waiting for permits</td><td></td></tr>
  * <tr><td>{@code braid.permit.skipped}</td><td>counter</td><td>Attempts skipped under overload</td><td></td></tr>
  * <tr><td>{@code braid.permit.rejected}</td><td>counter</td><td>Attempts rejected by a full queue</td><td></td></tr>
+ * <tr><td>{@code braid.rate.limit}</td><td>gauge</td><td>Tokens allowed per period</td><td></td></tr>
  * </table>
  *
  * <p>{@code braid.run.end} is the run's {@link dev.braid.Observer.End} in lowercase, and {@code braid.task.outcome} is {@code success},
@@ -91,6 +93,16 @@ public final class MicrometerMetrics implements Observer {
      */
     public WatchedPermits watch(String name, Permits permits) {
         return WatchedPermits.register(registry, Objects.requireNonNull(name, "name"), Objects.requireNonNull(permits, "permits"));
+    }
+
+    /**
+     * Registers a gauge for the {@linkplain Rate#limit current limit} of {@code rate}. Does not block.
+     *
+     * @param name the value of the {@code braid.rate.name} tag; must be unique
+     * @return a handle that removes the gauge when closed; it can be ignored if the rate limit is never discarded
+     */
+    public WatchedRate watch(String name, Rate rate) {
+        return new WatchedRate(registry, Objects.requireNonNull(name, "name"), Objects.requireNonNull(rate, "rate"));
     }
 
     @Override

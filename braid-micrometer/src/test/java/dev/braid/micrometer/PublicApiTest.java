@@ -1,6 +1,7 @@
 package dev.braid.micrometer;
 
 import dev.braid.Permits;
+import dev.braid.Rate;
 import dev.braid.architecture.PublicApi;
 import dev.braid.fixtures.metrics.MetricList;
 import io.micrometer.common.KeyValue;
@@ -11,6 +12,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +37,7 @@ class PublicApiTest {
     private static void addMeters(MetricList list) throws Exception {
         var registry = new SimpleMeterRegistry();
         var metrics = new MicrometerMetrics(registry);
-        try (var _ = metrics.watch("connections", Permits.of(3))) {
+        try (var _ = metrics.watch("connections", Permits.of(3)); var _ = metrics.watch("partner", Rate.of(1, Duration.ofSeconds(1)))) {
             MetricList.runWorkload(metrics);
             for (Meter meter : registry.getMeters()) {
                 Meter.Id id = meter.getId();

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The metric instruments that all runs share. {@link Metrics} documents them, and the Micrometer module reports the same metrics. The
- * instruments use the span attribute keys, plus the two keys declared here.
+ * instruments use the span attribute keys, plus the keys declared here.
  */
 record Instruments(
         DoubleHistogram taskDuration,
@@ -29,10 +29,12 @@ record Instruments(
         ObservableLongMeasurement permitLimit,
         ObservableLongMeasurement permitWaiting,
         ObservableLongMeasurement permitSkipped,
-        ObservableLongMeasurement permitRejected) {
+        ObservableLongMeasurement permitRejected,
+        ObservableLongMeasurement rateLimit) {
 
     static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("braid.hedge.won");
     static final AttributeKey<String> PERMIT_NAME = AttributeKey.stringKey("braid.permit.name");
+    static final AttributeKey<String> RATE_NAME = AttributeKey.stringKey("braid.rate.name");
 
     private static final List<Double> SECONDS =
             List.of(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 25.0, 50.0, 100.0);
@@ -53,7 +55,8 @@ record Instruments(
                 upDown(meter, "braid.permit.limit", "{permit}", "Total permits").buildObserver(),
                 upDown(meter, "braid.permit.waiting", "{waiter}", "Tasks and calls waiting for permits").buildObserver(),
                 counter(meter, "braid.permit.skipped", "{attempt}", "Attempts skipped under overload").buildObserver(),
-                counter(meter, "braid.permit.rejected", "{attempt}", "Attempts rejected by a full queue").buildObserver());
+                counter(meter, "braid.permit.rejected", "{attempt}", "Attempts rejected by a full queue").buildObserver(),
+                upDown(meter, "braid.rate.limit", "{token}", "Tokens allowed per period").buildObserver());
     }
 
     private static DoubleHistogram seconds(Meter meter, String name, String description) {

@@ -2,6 +2,7 @@ package dev.braid.opentelemetry;
 
 import dev.braid.Observer;
 import dev.braid.Permits;
+import dev.braid.Rate;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.BatchCallback;
@@ -28,8 +29,9 @@ import java.util.function.Function;
  *
  * <h2>Metric reference</h2>
  *
- * <p>The {@code braid.permit} metrics have the attribute {@code braid.permit.name}, and require {@link #watch}. All others have
- * {@code braid.run.name}. Histogram buckets range from 1 ms to 100 s in a 1, 2.5, 5 sequence. Durations are in seconds.
+ * <p>The {@code braid.permit} and {@code braid.rate} metrics require {@code watch}, and have the attribute {@code braid.permit.name} or
+ * {@code braid.rate.name}. All others have {@code braid.run.name}. Histogram buckets range from 1 ms to 100 s in a 1, 2.5, 5 sequence.
+ * Durations are in seconds.
  *
  * <table class="striped">
  * <caption>Metrics</caption>
@@ -51,6 +53,7 @@ import java.util.function.Function;
  * <tr><td>{@code braid.permit.waiting}</td><td>up-down counter</td><td>Tasks and calls waiting for permits</td><td></td></tr>
  * <tr><td>{@code braid.permit.skipped}</td><td>counter</td><td>Attempts skipped under overload</td><td></td></tr>
  * <tr><td>{@code braid.permit.rejected}</td><td>counter</td><td>Attempts rejected by a full queue</td><td></td></tr>
+ * <tr><td>{@code braid.rate.limit}</td><td>up-down counter</td><td>Tokens allowed per period</td><td></td></tr>
  * </table>
  *
  * <p>{@code braid.run.end} is the run's {@link dev.braid.Observer.End} in lowercase, and {@code braid.task.outcome} is {@code success},
@@ -62,7 +65,7 @@ import java.util.function.Function;
  * <li>Active tasks include those in backoff or waiting for permits or a rate limit. A whole pipeline is a run with one task.
  * <li>Wait time is measured as described in {@link dev.braid.Observer.Task}. Tasks that never start appear only in
  *     {@code braid.task.waiting}, until the run finishes.
- * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link dev.braid.Rate} skips are not
+ * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link Rate} skips are not
  *     counted.
  * <li>The counters for a run name are initialized to zero when the first run with that name starts. Error types are not known in advance,
  *     so Prometheus's {@code increase} misses failures and retries that occur before their series is first scraped.
@@ -114,6 +117,18 @@ public final class Metrics implements Observer {
                 instruments.permitWaiting(),
                 instruments.permitSkipped(),
                 instruments.permitRejected());
+    }
+
+    /**
+     * Reports the {@linkplain Rate#limit current limit} of {@code rate} whenever metrics are collected. Does not block.
+     *
+     * @param name the value of the {@code braid.rate.name} attribute; must be unique
+     * @return a handle that stops reporting when closed; you can ignore the handle if the rate limit is never discarded
+     */
+    public BatchCallback watch(String name, Rate rate) {
+        Attributes attributes = Attributes.of(Instruments.RATE_NAME, Objects.requireNonNull(name, "name"));
+        Objects.requireNonNull(rate, "rate");
+        return meter.batchCallback(() -> instruments.rateLimit().record(rate.limit(), attributes), instruments.rateLimit());
     }
 
     @Override

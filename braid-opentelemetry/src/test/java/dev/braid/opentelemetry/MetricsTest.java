@@ -8,6 +8,7 @@ import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.Propagator;
+import dev.braid.Rate;
 import dev.braid.fixtures.metrics.MetricsSpec;
 import dev.braid.fixtures.metrics.MetricsTable;
 import dev.braid.fixtures.metrics.MetricsTable.Row;
@@ -73,6 +74,11 @@ class MetricsTest extends MetricsSpec {
         @Override
         public AutoCloseable watch(String name, Permits permits) {
             return metrics.watch(name, permits);
+        }
+
+        @Override
+        public AutoCloseable watch(String name, Rate rate) {
+            return metrics.watch(name, rate);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.braid.opentelemetry;
 
 import dev.braid.Permits;
+import dev.braid.Rate;
 import dev.braid.architecture.PublicApi;
 import dev.braid.fixtures.metrics.MetricList;
 import io.opentelemetry.api.common.AttributeKey;
@@ -9,6 +10,7 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,7 @@ class PublicApiTest {
         var metrics = Metrics.of(SdkMeterProvider.builder().registerMetricReader(reader).build());
         var list = new MetricList();
 
-        try (var _ = metrics.watch("connections", Permits.of(3))) {
+        try (var _ = metrics.watch("connections", Permits.of(3)); var _ = metrics.watch("partner", Rate.of(1, Duration.ofSeconds(1)))) {
             MetricList.runWorkload(metrics);
             reader.collectAllMetrics().forEach(metric -> list.add(metric.getName(), type(metric), metric.getUnit(), attributeKeys(metric)));
         }
