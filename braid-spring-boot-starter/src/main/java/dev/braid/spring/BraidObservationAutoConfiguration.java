@@ -1,6 +1,7 @@
 package dev.braid.spring;
 
 import dev.braid.Permits;
+import dev.braid.Rate;
 import dev.braid.micrometer.MicrometerMetrics;
 import dev.braid.micrometer.MicrometerObservations;
 import dev.braid.opentelemetry.Tracing;
@@ -8,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.Map;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -71,5 +73,12 @@ class BraidObservationAutoConfiguration {
     @ConditionalOnBean(MicrometerMetrics.class)
     SmartInitializingSingleton braidPermitMetrics(MicrometerMetrics metrics, Map<String, Permits> permits) {
         return () -> permits.forEach(metrics::watch);
+    }
+
+    /** Watches only singletons, because a rate limit in another scope, such as a session, cannot be created at startup. */
+    @Bean
+    @ConditionalOnBean(MicrometerMetrics.class)
+    SmartInitializingSingleton braidRateMetrics(MicrometerMetrics metrics, ListableBeanFactory beans) {
+        return () -> beans.getBeansOfType(Rate.class, false, false).forEach(metrics::watch);
     }
 }

@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param permits The sizes of shared permit pools, each registered as a bean under its name. The sizes follow a Spring Cloud refresh.
  *     Attempts queue for a permit in order, and their timeout starts only once they have one, whereas waiting for a pooled connection
  *     counts against it.
- * @param rates The shared rate limits, each registered as a bean under its name. To pause one after a 429 response, inject the Rate and
- *     call its pause method.
+ * @param rates The shared rate limits, each registered as a bean under its name. Their attempts follow a Spring Cloud refresh. To pause
+ *     one after a 429 response, inject the Rate and call its pause method.
  * @param transactionWarning Whether to log a warning when tasks use their caller's transactional data source or Hibernate session. Each
  *     warning is logged once per policy.
  * @param elementText Whether exceptions, logs, spans and reports show the text of elements and keys, in the whole process. If it is not

@@ -7,7 +7,7 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Resizes permit pools when Spring Cloud refreshes the properties at runtime. */
+/** Resizes permit pools and rate limits when Spring Cloud refreshes the properties at runtime. */
 @AutoConfiguration
 @ConditionalOnClass(EnvironmentChangeEvent.class)
 class BraidRefreshAutoConfiguration {
@@ -15,5 +15,10 @@ class BraidRefreshAutoConfiguration {
     @Bean
     PermitResizer braidPermitResizer(Environment environment, ListableBeanFactory beans) {
         return new PermitResizer(environment, beans);
+    }
+
+    @Bean
+    RateResizer braidRateResizer(Environment environment, ListableBeanFactory beans) {
+        return new RateResizer(environment, beans);
     }
 }

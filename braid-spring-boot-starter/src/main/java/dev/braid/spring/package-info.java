@@ -23,7 +23,10 @@
  *
  * <p>A rate lets up to {@code burst} attempts start together after an idle period. With {@code sliding-window}, which cannot be combined
  * with {@code burst}, it allows a period's whole quota at once. A policy's own {@code rate} is not a bean, so move it to
- * {@code braid.rates} if you need to inject and pause it.
+ * {@code braid.rates} if you need to inject, pause or resize it.
+ *
+ * <p>A Spring Cloud refresh applies new sizes under {@code braid.permits}, and new {@code attempts} under {@code braid.rates}. The other
+ * properties require a restart. If a rate's {@code period} has changed, the rate keeps its limit, and an error is logged.
  *
  * <p>For a per-task cost, declare a {@code Rate} or {@code Permits} bean with {@code weighing}, and list its name in the policy's
  * {@code rates} or {@code permits}.
