@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.channel.ChannelClosedException;
 import dev.braid.channel.Receiver;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
@@ -32,11 +33,20 @@ public final class ChannelPull extends SourcePull {
     public Object next() throws Exception {
         checkpoint();
         segment.beforeWaiting();
-        Optional<?> next = channel.tryReceive();
+        Optional<?> next = poll();
         if (next.isEmpty()) {
             next = drain.await(channel::receiveOrEmpty);
         }
         return next.isPresent() ? emit(next.get()) : Signal.END;
+    }
+
+    /** Returns an element if one is available, which saves the cost of an abortable wait. */
+    private Optional<?> poll() {
+        try {
+            return channel.tryReceive();
+        } catch (ChannelClosedException _) {
+            return Optional.empty(); // receiveOrEmpty tells a normal end from a failure
+        }
     }
 
     @Override
