@@ -11,6 +11,9 @@ public final class CancellableContextNode extends ContextNode implements Cancell
     /** The cause of the first request to drain, or null; written under this object's lock. */
     private volatile @Nullable Throwable drainCause;
 
+    /** Whether the request has reached every run that was live; written by a thread that has visited them all. */
+    private volatile boolean isDrainApplied;
+
     public CancellableContextNode(ContextNode parent) {
         super(parent, parent.deadlineNanos(), parent.isShielding());
     }
@@ -34,6 +37,15 @@ public final class CancellableContextNode extends ContextNode implements Cancell
             drainCause = isFirst ? cause : drainCause;
             return isFirst;
         }
+    }
+
+    /** Returns whether a request to drain may not have reached every run yet. */
+    public boolean isDrainPending() {
+        return drainCause != null && !isDrainApplied;
+    }
+
+    public void onDrainApplied() {
+        isDrainApplied = true;
     }
 
     public @Nullable Throwable drainCause() {

@@ -15,7 +15,10 @@ public final class DrainRequests {
     /** Implements {@link dev.braid.CancellableContext#drain(Throwable)}. */
     public static boolean drain(CancellableContextNode context, Throwable cause) {
         boolean isFirst = context.markDraining(cause);
-        LiveRuns.all().forEach(LiveRun::applyDrainRequest);
+        if (context.isDrainPending()) { // otherwise, thousands of tasks that all request a drain would each visit every run
+            LiveRuns.all().forEach(LiveRun::applyDrainRequest);
+            context.onDrainApplied();
+        }
         return isFirst;
     }
 
