@@ -109,8 +109,6 @@
  * Larger pipelines risk a {@link java.lang.StackOverflowError}. The cost of handing an element to a branch is independent of the number of
  * branches.
  *
- * @see dev.braid.pipeline.Pipeline
- *
  * <h2 id="draining">Draining</h2>
  *
  * <p>When a pipeline {@linkplain dev.braid##draining drains}, its sources stop, and each <em>first</em> parallel stage, which has no other
@@ -122,10 +120,14 @@
  *     a failure caused the drain. It reports the other elements that were read ahead as unstarted. So does a later stage that has failed.
  * <li>An ordered stage emits nothing after a missing result, so that a checkpoint in the sink cannot skip an element.
  * <li>A generator is cancelled. The element for which {@code emit} then throws is still emitted.
- * <li>A requested drain does not interrupt the read of an iterator, stream or file, and so waits for a read that blocks.
+ * <li>A drain waits for a blocked read of an iterator, stream or file. Only after a failure does an idle first stage cancel its own read.
  * <li>A source inside {@code flatMap} stops too, unless it is a collection, or expands the result of a parallel stage.
  * <li>{@code zip} and {@code mergeSorted} discard the results that they can no longer pair or order.
+ * <li>Buffered elements are still {@linkplain dev.braid.pipeline##lost-elements lost} upstream of a cancelled read or of a {@code flatMap}
+ *     whose inner pipeline has stopped, and in a branch that {@code concat} has not reached.
  * </ul>
+ *
+ * @see dev.braid.pipeline.Pipeline
  */
 @NullMarked
 package dev.braid.pipeline;

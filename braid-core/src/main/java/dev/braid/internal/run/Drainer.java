@@ -102,7 +102,8 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
 
     @Override
     public void applyDrainRequest() {
-        Throwable requested = acceptsRequests ? DrainRequests.causeFor(context) : null;
+        // Every request visits every run. Starting again would postpone the idle check.
+        Throwable requested = acceptsRequests && cause == null ? DrainRequests.causeFor(context) : null;
         if (requested != null) {
             start(requested);
         }
@@ -164,10 +165,10 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
         }
     }
 
-    /** A pipeline that drains on request waits for a read, because the elements before it may be in a partial batch. */
+    /** Cancelling a stage's read loses the elements in the batches and buffers upstream, so only a failure does, and only if it must. */
     private boolean mayStall() {
         if (stage != null) {
-            return failure != null && stage.isFirst();
+            return failure != null && stage.isFirst() && stage.pipeline().hasBlockingSource();
         }
         return progress.hasForks() ? failure != null : progress.size().isEmpty();
     }

@@ -1,6 +1,8 @@
 package dev.braid.internal.run;
 
+import dev.braid.internal.context.CancellationReports;
 import dev.braid.internal.context.DrainSignal;
+import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.Host;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,12 +19,23 @@ public final class PipelineDrain {
     /** The failures that have drained a stage. */
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
+    /** Whether a source has been opened whose read only a cancellation can abort; written by the thread that opens it. */
+    private volatile boolean hasBlockingSource;
+
     public PipelineDrain(Host host) {
         this.signal = new DrainSignal(host);
     }
 
     public DrainSignal signal() {
         return signal;
+    }
+
+    public void onBlockingSourceOpened() {
+        hasBlockingSource = true;
+    }
+
+    boolean hasBlockingSource() {
+        return hasBlockingSource;
     }
 
     void start(Throwable cause) {
@@ -34,6 +47,13 @@ public final class PipelineDrain {
         start(failure);
     }
 
+    /** Makes {@code translation} stand for {@code failure}, if that has drained a stage. */
+    public void onTranslated(Throwable failure, Throwable translation) {
+        if (hasCaused(failure)) {
+            failures.add(translation);
+        }
+    }
+
     /** Returns the first failure that has drained a stage, or null. */
     public @Nullable Throwable failure() {
         return failures.isEmpty() ? null : failures.getFirst();
@@ -42,5 +62,26 @@ public final class PipelineDrain {
     /** Returns whether a source or stage threw {@code thrown} at the end of its drain. Other stages must then be allowed to finish too. */
     public boolean hasCaused(Throwable thrown) {
         return signal.isCauseOf(thrown) || failures.stream().anyMatch(failure -> failure == thrown);
+    }
+
+    /** Returns whether {@code thrown} merely reports that the drain has left work undone. */
+    public boolean isReportedBy(Throwable thrown) {
+        return signal.isCauseOf(thrown);
+    }
+
+    /** Returns {@code thrown}, or the real failures in it if it merely reports the drain. */
+    public List<Throwable> failuresIn(Throwable thrown) {
+        return isReportedBy(thrown) ? CancellationReports.failuresIn(thrown, signal.ownCause()) : List.of(thrown);
+    }
+
+    /** Returns which of the exceptions that have ended two inputs to pass on, with the other's failures suppressed in it. */
+    public Throwable combine(@Nullable Throwable earlier, Throwable later) {
+        if (earlier == null) {
+            return later;
+        }
+        boolean prefersLater = isReportedBy(earlier) && !isReportedBy(later);
+        Throwable kept = prefersLater ? later : earlier;
+        Failures.suppress(kept, failuresIn(prefersLater ? earlier : later));
+        return kept;
     }
 }

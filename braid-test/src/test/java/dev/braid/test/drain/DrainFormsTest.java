@@ -3,6 +3,7 @@ package dev.braid.test.drain;
 import static dev.braid.test.drain.Batch.after;
 import static dev.braid.test.drain.Batch.numbers;
 import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -237,6 +238,20 @@ class DrainFormsTest {
         }
     }
 
+    @VirtualTimeTest(schedules = 10)
+    void the_drains_of_other_contexts_do_not_keep_a_blocked_read_waiting() throws Exception {
+        var batch = new Batch();
+        for (int i = 0; i < 100; i++) {
+            after(ofMillis(50L * i), Context.current().withCancel()::drain);
+        }
+
+        assertThatThrownBy(() -> batch.drain(() -> FanOut.limit(3).forEach(Channel.<Integer>rendezvous().iterator(), batch::work)))
+                .isInstanceOf(CancelledException.class);
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
+        Context.sleep(ofSeconds(5));
+    }
+
     @VirtualTimeTest(schedules = 20)
     void timeouts_deadlines_and_cancellation_still_interrupt() {
         var timedOut = new Batch();
@@ -340,6 +355,23 @@ class DrainFormsTest {
         assertThatThrownBy(() -> DRAINING.outcomes(input, batch::work)).isSameAs(broken);
 
         assertThat(batch.finished).containsExactly(0);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_deadline_does_not_hide_the_failure_that_has_drained_outcomes() {
+        var batch = new Batch();
+
+        assertThatThrownBy(() -> THREE.drainingOnFailure().withTimeout(ofSeconds(5)).outcomes(numbers(9), batch::failAtOne))
+                .satisfies(thrown -> assertThat(thrown.getSuppressed()).contains(batch.quotaError));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_quorum_that_has_become_impossible_cancels_its_tasks_instead_of_draining() {
+        var batch = new Batch();
+
+        assertThatThrownBy(() -> THREE.drainingOnFailure().quorum(3, numbers(3), batch::failAtOne)).isSameAs(batch.quotaError);
+
+        assertThat(batch.interrupted).containsExactlyInAnyOrder(0, 2);
     }
 
     @VirtualTimeTest(schedules = 20)

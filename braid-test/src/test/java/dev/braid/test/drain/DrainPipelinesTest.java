@@ -6,6 +6,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -261,7 +262,58 @@ class DrainPipelinesTest {
         assertThat(batch.interrupted).hasSize(3);
     }
 
+    @VirtualTimeTest(schedules = 20)
+    void a_gatherer_stops_reading_its_stream() {
+        var batch = new Batch();
+        var taken = new AtomicInteger();
+
+        Throwable thrown = catchThrowable(() -> batch.drain(() -> Stream.generate(taken::getAndIncrement)
+                .limit(10_000)
+                .gather(Pipeline.<Integer, Integer>gatherer(numbers -> numbers.parallel(THREE, batch::work)))
+                .forEach(received::add)));
+
+        assertThat(taken).hasValueLessThan(300);
+        assertThat(Stream.concat(received.stream(), FanOut.unstarted(thrown).stream())).isEqualTo(numbers(taken.get()));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void zip_does_not_finish_an_endless_expansion_that_it_cannot_pair() {
+        var batch = new Batch();
+        var expanded = new AtomicInteger();
+        Pipeline<Long> expansion = Pipeline.of(0).parallel(THREE, n -> n).flatMap(_ -> Pipeline.range(0, 10_000));
+
+        assertThatThrownBy(() -> batch.drain(() -> Pipeline.from(numbers(99))
+                .zip(expansion.peek(_ -> expanded.incrementAndGet()), (n, _) -> batch.work(n))
+                .count())).isInstanceOf(CancelledException.class);
+
+        assertThat(expanded).hasValue(1);
+    }
+
     // After a failure
+
+    @VirtualTimeTest(schedules = 20)
+    void a_failure_reports_the_elements_that_are_buffered_before_a_slow_stage() {
+        var batch = new Batch();
+        var taken = new AtomicInteger();
+
+        Throwable thrown = catchThrowable(
+                () -> queue(taken).throttle(1, ofSeconds(1)).parallelUnordered(DRAINING, batch::failAtOne).count());
+
+        assertThat(Stream.concat(batch.started.stream(), FanOut.unstarted(thrown).stream())).isEqualTo(numbers(taken.get()));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_translated_failure_still_drains_the_other_inputs_of_a_merge() {
+        var other = new Batch();
+
+        assertThatIllegalStateException().isThrownBy(() -> Pipeline.of(1)
+                .parallel(DRAINING, new Batch()::failAtOne)
+                .mapError(IllegalStateException::new)
+                .merge(Pipeline.from(numbers(99)).parallel(THREE, other::work), Pipeline.from(Channel.<Integer>rendezvous()))
+                .forEach(received::add));
+
+        assertThat(received).containsExactly(0, 1, 2);
+    }
 
     @VirtualTimeTest(schedules = 20)
     void an_unordered_stage_delivers_every_finished_result_and_reports_the_rest() {

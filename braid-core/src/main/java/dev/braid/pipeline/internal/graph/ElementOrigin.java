@@ -17,8 +17,8 @@ public final class ElementOrigin {
     /** Whether a parallel stage was opened upstream, in the same pipeline or an inner one; written by the thread that opens it. */
     private volatile boolean hasParallelStage;
 
-    /** Whether the parallel stage that reads this point has failed, and is draining; written by the failed task's thread. */
-    private volatile boolean hasReaderFailed;
+    /** Whether the stage that reads this point is draining, and will emit nothing more; written by a thread of that stage. */
+    private volatile boolean hasReaderStopped;
 
     ElementOrigin() {
         this(null, null);
@@ -46,18 +46,18 @@ public final class ElementOrigin {
         }
     }
 
-    boolean followsParallelStage() {
+    public boolean followsParallelStage() {
         return hasParallelStage || expandsResults();
     }
 
-    void onReaderFailed() {
-        hasReaderFailed = true;
+    public void onReaderStopped() {
+        hasReaderStopped = true;
     }
 
     /** Returns whether a drain lets a source at this point continue, because it expands results that can still reach the sink. */
     boolean isWorkInProgress() {
         for (ElementOrigin point = this; point != null; point = point.downstream) {
-            if (point.hasReaderFailed) {
+            if (point.hasReaderStopped) {
                 return false;
             }
         }

@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.internal.context.Failures;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.GroupRun;
 import java.lang.invoke.VarHandle;
@@ -63,8 +62,8 @@ public final class LaneMerger {
     /** Whether all tasks have finished; written by the last task's thread. */
     private volatile boolean closed;
 
-    /** The exceptions with which feeders have ended their part of a drain. */
-    private final Failures drained = new Failures();
+    /** The exception with which feeders have ended their part of a drain, or null; written by them, under this object's lock. */
+    private volatile @Nullable Throwable drained;
 
     /** The lane of the feeder that finished last; written by that feeder before it ends the lane. */
     private volatile @Nullable Lane lastEnded;
@@ -190,7 +189,7 @@ public final class LaneMerger {
                 if (!opening.run().drain().hasCaused(thrown)) {
                     throw thrown;
                 }
-                drained.add(thrown);
+                onDrained(thrown);
             } finally {
                 lastEnded = lane;
                 input.leftover = Math.max(1, lane.size());
@@ -208,6 +207,10 @@ public final class LaneMerger {
             segment.markStarted();
             running.add(body);
         }
+    }
+
+    private synchronized void onDrained(Throwable thrown) {
+        drained = opening.run().drain().combine(drained, thrown);
     }
 
     /**
@@ -257,8 +260,8 @@ public final class LaneMerger {
             }
             if (inputEnded) {
                 Objects.requireNonNull(run).finish();
-                if (!drained.all().isEmpty()) {
-                    throw StageFailures.sneakyThrow(drained.all().getFirst());
+                if (drained != null) {
+                    throw StageFailures.sneakyThrow(drained);
                 }
                 return Signal.END;
             }
@@ -399,7 +402,7 @@ public final class LaneMerger {
         GroupRun running = run;
         if (running != null) {
             closing.addSecondary(running.close());
-            closing.addSecondary(drained.all());
+            closing.addSecondary(drained);
             inputs.forEach(input -> input.lane.close(closing));
         }
     }

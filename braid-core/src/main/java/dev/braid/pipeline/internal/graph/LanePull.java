@@ -29,7 +29,7 @@ public final class LanePull extends Pull {
         this(lane, gate, opening.segment(), opening::reportTruncation, capacity);
     }
 
-    LanePull(Lane lane, Gate gate, Segment segment, Runnable onTruncated, int capacity) {
+    public LanePull(Lane lane, Gate gate, Segment segment, Runnable onTruncated, int capacity) {
         this.lane = lane;
         this.gate = gate;
         this.segment = segment;

@@ -4,6 +4,7 @@ import dev.braid.internal.stream.ResultSource;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LanePull;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
@@ -25,6 +26,9 @@ final class GathererExchange implements ResultSource {
     private final Gate pipelineGate = new Gate();
     private final Lane input = new Lane(pipelineGate, streamGate);
 
+    /** The context in which the source was opened; written by the thread that opens it. */
+    private volatile @Nullable OpeningContext ofSource;
+
     // Used by the stream's thread only.
     private @Nullable Outlet outlet;
     private @Nullable Object pending;
@@ -35,7 +39,8 @@ final class GathererExchange implements ResultSource {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, capacity) -> {
             once.useIn("Pipeline.gatherer", "use the given pipeline only once in its function");
-            return new LanePull(input, pipelineGate, opening, capacity);
+            ofSource = opening;
+            return new LanePull(input, pipelineGate, opening.segment(), opening::throwIfDraining, capacity);
         };
         return StageDescription.source("gatherer", opener, Stage.Trait.UNREPEATABLE, Stage.Trait.FILLED_BY_TASK);
     }
@@ -75,7 +80,11 @@ final class GathererExchange implements ResultSource {
                 pending = element = null; // a closed pipeline does not need the element
             }
             if (element == null && !inputEnded) {
-                return NO_RESULT_YET;
+                if (ofSource == null || !ofSource.isDraining()) {
+                    return NO_RESULT_YET;
+                }
+                input.truncate(); // the source throws once it has emitted the elements that the stream has passed in
+                endInput();
             }
             output.beforeWaiting();
             streamGate.await(() -> output.isReady() || (pending != null && (input.isClosed() || input.hasRoom())));

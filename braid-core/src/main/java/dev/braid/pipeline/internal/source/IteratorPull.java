@@ -22,6 +22,7 @@ public final class IteratorPull extends SourcePull {
 
     private IteratorPull(OpeningContext opening, Supplier<? extends Iterator<?>> opener, @Nullable Callable<?> closeAction) {
         super(opening);
+        opening.run().drain().onBlockingSourceOpened();
         this.opener = opener;
         this.closeAction = closeAction;
     }

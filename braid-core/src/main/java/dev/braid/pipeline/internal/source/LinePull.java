@@ -19,6 +19,7 @@ public final class LinePull extends SourcePull {
 
     private LinePull(OpeningContext opening, LineReader reader) {
         super(opening);
+        opening.run().drain().onBlockingSourceOpened();
         this.reader = reader;
     }
 

@@ -20,6 +20,7 @@ public final class UnfoldPull extends SourcePull {
 
     private UnfoldPull(OpeningContext opening, Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
         super(opening);
+        opening.run().drain().onBlockingSourceOpened();
         this.state = first;
         this.function = function;
     }

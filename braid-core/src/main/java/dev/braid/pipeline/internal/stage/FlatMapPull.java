@@ -14,6 +14,8 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.StageFailures;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ public final class FlatMapPull extends FusedPull {
 
     private final TaskFunction<Object, Stage, Exception> function;
     private final OpeningContext opening;
+    private final ElementOrigin ofInput;
     private final OpeningContext ofInner;
     private final AbortFlag abort = new AbortFlag();
     private final ElementFailures failures;
@@ -40,6 +43,7 @@ public final class FlatMapPull extends FusedPull {
     private FlatMapPull(Pull upstream, ElementOrigin ofInput, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
         super(upstream);
         this.opening = opening;
+        this.ofInput = ofInput;
         OpeningContext inside = opening.withOrigin(opening.origin().newInner(ofInput));
         this.ofInner = opening.areFailuresHandled() ? inside.withAbortFlag(abort) : inside;
         this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
@@ -88,7 +92,8 @@ public final class FlatMapPull extends FusedPull {
                 }
                 if (opening.run().drain().hasCaused(t)) {
                     opening.abortRun();
-                    throw t;
+                    List<Pull> working = ofInput.followsParallelStage() ? List.of(upstream) : List.of();
+                    throw StageFailures.sneakyThrow(DrainedInputs.finishAfter(t, opening.withOrigin(ofInput), working));
                 }
                 return abort.isSet() || emitted() > emittedBefore ? abortRun(t) : failElement(open, t);
             }

@@ -1,12 +1,13 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.internal.run.PipelineDrain;
 import dev.braid.internal.stream.CallerRun;
 import dev.braid.pipeline.internal.graph.FusedPull;
-import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Ownership;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import java.util.Objects;
 import java.util.function.Function;
@@ -15,16 +16,18 @@ import java.util.function.Function;
 public final class MapErrorPull extends FusedPull {
 
     private final Function<Throwable, Throwable> function;
+    private final PipelineDrain drain;
 
-    private MapErrorPull(Pull upstream, Function<Throwable, Throwable> function) {
-        super(upstream);
+    private MapErrorPull(OpeningContext opening, Stage input, Function<Throwable, Throwable> function) {
+        super(opening.open(input));
+        this.drain = opening.run().drain();
         this.function = function;
     }
 
     public static Stage of(Stage input, Function<? super Throwable, ? extends Throwable> function) {
         @SuppressWarnings("unchecked")
         var untyped = (Function<Throwable, Throwable>) function;
-        return new FusedStage("mapError", input, (upstream, _) -> new MapErrorPull(upstream, untyped));
+        return StageDescription.of("mapError", input, (opening, _) -> new MapErrorPull(opening, input, untyped));
     }
 
     @Override
@@ -33,7 +36,12 @@ public final class MapErrorPull extends FusedPull {
         try {
             next = upstream.next();
         } catch (Throwable t) {
-            throw CallerRun.isCancelledAfter(t) ? StageFailures.sneakyThrow(t) : StageFailures.sneakyThrow(mapFailure(t));
+            if (CallerRun.isCancelledAfter(t) || drain.isReportedBy(t)) {
+                throw t;
+            }
+            Throwable translation = mapFailure(t);
+            drain.onTranslated(t, translation);
+            throw StageFailures.sneakyThrow(translation);
         }
         if (next == Signal.END) {
             return next;

@@ -8,6 +8,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.StageFailures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +35,7 @@ public final class MergeSortedPull extends Pull {
     private final List<Head> heads = new ArrayList<>();
 
     private final Comparator<Head> lastFirst;
-    private final OpeningContext opening;
+    private final OpeningContext ofInputs;
 
     /** The next element of an input. */
     private record Head(Object element, SortedInput input) {}
@@ -43,10 +44,10 @@ public final class MergeSortedPull extends Pull {
     private record SortedInput(int number, Pull pull, ElementFailures failures) {}
 
     private MergeSortedPull(OpeningContext opening, List<Stage> stages, Comparator<Object> order) {
-        for (Pull pull : opening.openAll(stages)) {
+        this.ofInputs = opening.withOrigin(opening.origin().newInput());
+        for (Pull pull : ofInputs.openAll(stages)) {
             inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.failureHandling())));
         }
-        this.opening = opening;
         this.unread = new ArrayDeque<>(inputs);
         this.lastFirst = Comparator.comparing((Head head) -> Ownership.valueOf(head.element), order)
                 .thenComparingInt(head -> head.input.number)
@@ -86,17 +87,16 @@ public final class MergeSortedPull extends Pull {
         return emit(first.element);
     }
 
-    /** Inserts an element in sorted order. The comparator may throw, so the list is modified only after all comparisons. */
     private Object read(SortedInput input) throws Exception {
         try {
             return input.pull.next();
         } catch (Throwable t) {
             Stream<SortedInput> open = Stream.concat(unread.stream().skip(1), heads.stream().map(Head::input));
-            DrainedInputs.finishAfter(t, opening, open.map(SortedInput::pull).toList());
-            throw t;
+            throw StageFailures.sneakyThrow(DrainedInputs.finishAfter(t, ofInputs, open.map(SortedInput::pull).toList()));
         }
     }
 
+    /** Inserts an element in sorted order. The comparator may throw, so the list is modified only after all comparisons. */
     private void insert(Head head) {
         // The search never finds a match, because each input has only one head.
         heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head);

@@ -10,6 +10,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.TrackedElement;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.List;
@@ -20,17 +21,17 @@ public final class ZipPull extends Pull {
     private final Pull left;
     private final Pull right;
     private final ElementFailures failures;
-    private final OpeningContext opening;
+    private final OpeningContext ofInputs;
 
     /** Whether the right input has ended. */
     private boolean rightEnded;
     private final Of2<Object, Object, Object, Exception> function;
 
     private ZipPull(OpeningContext opening, Stage first, Stage second, Of2<Object, Object, Object, Exception> function) {
-        this.left = opening.stoppingEarly().open(first);
-        this.right = opening.stoppingEarly().open(second);
+        this.ofInputs = opening.stoppingEarly().withOrigin(opening.origin().newInput());
+        this.left = ofInputs.open(first);
+        this.right = ofInputs.open(second);
         this.failures = new ElementFailures("zip", left, opening.failureHandling());
-        this.opening = opening;
         this.function = function;
     }
 
@@ -46,8 +47,7 @@ public final class ZipPull extends Pull {
         try {
             first = rightEnded ? Signal.END : left.next();
         } catch (Throwable t) {
-            DrainedInputs.finishAfter(t, opening, List.of(right));
-            throw t;
+            throw StageFailures.sneakyThrow(DrainedInputs.finishAfter(t, ofInputs, List.of(right)));
         }
         if (first == Signal.END) {
             return first;
@@ -57,8 +57,7 @@ public final class ZipPull extends Pull {
             second = right.next();
         } catch (Throwable t) {
             Ownership.release(first);
-            DrainedInputs.finishAfter(t, opening, List.of(left));
-            throw t;
+            throw StageFailures.sneakyThrow(DrainedInputs.finishAfter(t, ofInputs, List.of(left)));
         }
         rightEnded = second == Signal.END;
         if (first instanceof Signal failed) { // checked even if the right input has ended, so that no failure is lost
