@@ -57,6 +57,7 @@ final class Call {
     private int deliveredResults;
     private final SourceChecks sourceChecks = new SourceChecks(this);
     private final KeyChecks keyChecks;
+    private final DrainModel drain;
 
     /** Null unless the call is a scope. */
     private @Nullable ScopeBlock block;
@@ -113,10 +114,11 @@ final class Call {
         this.keyChecks = new KeyChecks(this, run.policy().bounds());
         this.completions = new Completions(this);
         this.interruptChecks = new InterruptChecks(host, this, parent, parentAttempt);
+        this.drain = new DrainModel(this, parent != null && isCalledByBlock() && !shielded ? parent.drain : null);
         if (parent != null) {
             parent.children.add(this);
             if (!shielded) {
-                boolean mayBeCancelled = parent.mayBeCancelled() || (parentAttempt != null && mayBeCancelledAlone(parentAttempt));
+                boolean mayBeCancelled = parent.mayCancel(this) || (parentAttempt != null && mayBeCancelledAlone(parentAttempt));
                 possiblyCancelledFrom = mayBeCancelled ? trace.position() : NEVER;
                 cancelled = parent.cancelled;
             }
@@ -147,6 +149,14 @@ final class Call {
 
     KeyChecks keyChecks() {
         return keyChecks;
+    }
+
+    DrainModel drain() {
+        return drain;
+    }
+
+    private boolean isCalledByBlock() {
+        return parentAttempt != null && parentAttempt.isBlock();
     }
 
     Run run() {
@@ -281,6 +291,7 @@ final class Call {
         require(!returned, "P1 nothing starts after the return", task);
         require(!decided, "P3 nothing starts after the first failure, or the last success that was wanted", task);
         require(!cancelled, "P3 nothing starts after a cancel", task);
+        require(!drain.isRequested(), "P3 nothing starts after a drain", task);
         // Check only the call's own deadline, because another thread may still be propagating an enclosing deadline to this call.
         boolean timely = host.time() <= ownDeadline || host.isLate() || possiblyCancelledFrom != NEVER;
         require(timely, "P3 nothing starts after the deadline", task);
@@ -317,7 +328,7 @@ final class Call {
         if (hasAttemptPolicy()) {
             attempts(attempt.task()).attemptEnds(attempt); // the observer reports separately when the whole task has finished
             if (completions.mayBeDecided()) {
-                children().forEach(child -> child.recordPossibleCancel(attempt.endedAt()));
+                recordPossibleCancelOfChildren(attempt.endedAt());
             }
         } else {
             taskEnds(new Completion(attempt.task(), value, thrown, false, attempt.endedAt(), host.time()));
@@ -343,11 +354,22 @@ final class Call {
         completions.add(end);
         if (completions.decidesRun(end)) {
             decided = true;
-            recordNotification();
+            if (!drain.followsFailure()) {
+                recordNotification();
+            }
         }
-        if (decided || completions.mayBeDecided()) {
-            children().forEach(child -> child.recordPossibleCancel(end.position())); // nested calls in any task may now be cancelled
+        if (mayBeDecided()) {
+            recordPossibleCancelOfChildren(end.position());
         }
+    }
+
+    private void recordPossibleCancelOfChildren(int position) {
+        children().stream().filter(this::mayCancel).forEach(child -> child.recordPossibleCancel(position));
+    }
+
+    /** Returns whether this call may cancel a nested call. After a failure, a draining scope eventually cancels its block. */
+    private boolean mayCancel(Call child) {
+        return mayCancelTasks() || (child.isCalledByBlock() && mayBeDecided());
     }
 
     void sourceThrows(Throwable thrown) {
@@ -387,6 +409,10 @@ final class Call {
 
     void recordDelivery() {
         deliveredResults++;
+    }
+
+    void recordDrain() {
+        trace.add("is drained", this, -1);
     }
 
     /** Records that an external cancellation is about to start. */
@@ -438,9 +464,18 @@ final class Call {
         return tasks.get(task).sawCancel;
     }
 
-    /** Returns whether the call may have been cancelled. */
+    /** Returns whether the call may have been cancelled or drained. */
     boolean mayBeCancelled() {
-        return decided || possiblyCancelledFrom != NEVER || hasExpired() || completions.mayBeDecided();
+        return mayCancelTasks() || drain.isPossible();
+    }
+
+    /** Returns whether running tasks may have been cancelled, which a drain never does. */
+    boolean mayCancelTasks() {
+        return possiblyCancelledFrom != NEVER || hasExpired() || (mayBeDecided() && !drain.followsFailure());
+    }
+
+    boolean mayBeDecided() {
+        return decided || completions.mayBeDecided();
     }
 
     /** Returns whether the attempt may have been cancelled independently of its run, by its timeout or by a competing hedged attempt. */

@@ -134,8 +134,8 @@ final class CheckingObserver implements Observer {
         call.require(
                 reported.succeeded() + reported.failed() + reported.cancelled() == call.startedTasks(),
                 "each task has one outcome", reported);
-        call.require(
-                causes.stream().allMatch(cause -> cause == reported.cause().orElse(null)),
+        call.require( // a drain and a later cancellation have different causes
+                causes.stream().allMatch(cause -> cause == reported.cause().orElse(null)) || call.drain().isPossible(),
                 "P2 the cause of each cancelled task is the cause that ended the run", causes, reported);
         if (thrown != null) {
             call.require(

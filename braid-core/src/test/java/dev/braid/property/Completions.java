@@ -95,7 +95,8 @@ final class Completions {
         }
         int percent = run.policy().bounds().percent();
         int configured = percent >= 0 ? percent * call.size() / 100 : run.policy().bounds().toleratedFailures();
-        return run.form().isQuorum() ? Integer.MAX_VALUE : configured >= 0 ? configured : run.form().isFailFast() ? 0 : Integer.MAX_VALUE;
+        boolean isFailFast = run.form().isFailFast() || call.drain().followsFailure();
+        return run.form().isQuorum() ? Integer.MAX_VALUE : configured >= 0 ? configured : isFailFast ? 0 : Integer.MAX_VALUE;
     }
 
     /**

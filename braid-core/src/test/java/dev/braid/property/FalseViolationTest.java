@@ -44,7 +44,7 @@ class FalseViolationTest {
         var hedged = new Policy(3, true, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1)
                 .withAttemptPolicy(new AttemptPolicy(AttemptPolicy.ONCE.retry(), 1, 0, false));
         var fork = new Step.Fork(0, task(new Step.Sleep(1)));
-        var keyed = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false));
+        var keyed = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false, false));
         var scope = new Run(Form.SCOPE, 0, keyed, COLLECTION, false, List.of(task(fork)));
         var tasks = List.of(task(), task(), task(), task(new Step.Sleep(5)), task(new Step.Compute(1), new Step.NestedRun(scope)), task());
 

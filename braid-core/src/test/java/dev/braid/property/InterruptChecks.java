@@ -87,7 +87,7 @@ final class InterruptChecks {
         if (parent == null || parentAttempt == null || call.isShielded()) {
             return false;
         }
-        boolean cancelled = parent.mayBeCancelled() || parent.mayBeCancelledAlone(parentAttempt);
+        boolean cancelled = parent.mayCancelTasks() || parent.mayBeCancelledAlone(parentAttempt);
         return parentAttempt.isBlock()
                 ? parent.interruptChecks().mayBeInterruptedByParent()
                 : parent.run().policy().interrupts() && cancelled;
@@ -109,7 +109,7 @@ final class InterruptChecks {
      */
     boolean checkInterrupt(Attempt attempt, boolean inShield) {
         boolean fromUser = attempt.wasInterruptedByUser() || (attempt.isBlock() && userInterrupts() > 0);
-        boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
+        boolean cancelled = call.mayCancelTasks() || call.mayBeCancelledAlone(attempt);
         boolean fromBraid = attempt.isBlock() ? mayBeInterruptedByParent() : call.run().policy().interrupts() && cancelled;
         call.require((fromBraid && !inShield) || fromUser, "P5 an interrupt reaches cancelled tasks only", attempt.task(), inShield);
         return !fromUser;
@@ -120,7 +120,7 @@ final class InterruptChecks {
      * attempt that may already be cancelled, because such an attempt may have consumed its interrupt.
      */
     boolean mustWakeInTime(Attempt attempt) {
-        boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
+        boolean cancelled = call.mayCancelTasks() || call.mayBeCancelledAlone(attempt);
         return !attempt.isBlock() && !cancelled && host.time() < attempt.due();
     }
 
@@ -139,7 +139,7 @@ final class InterruptChecks {
      * redelivered when the attempt leaves the shield.
      */
     boolean mayHaveTakenInterrupt(Attempt attempt) {
-        boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
+        boolean cancelled = call.mayCancelTasks() || call.mayBeCancelledAlone(attempt);
         return cancelled && !Thread.currentThread().isInterrupted();
     }
 

@@ -86,6 +86,7 @@ final class Player {
             timers.add(scheduleInThread(Duration.ofMillis(event.atMillis()), () -> {
                 switch (event.action()) {
                     case CANCEL_THE_ROOT -> cancel(root);
+                    case DRAIN_THE_ROOT -> root.drain().request();
                     case CANCEL_A_SCOPE -> calls.stream()
                             .filter(call -> call.run().form() == Tree.Form.SCOPE && !call.hasReturned())
                             .findFirst()

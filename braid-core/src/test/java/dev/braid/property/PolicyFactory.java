@@ -44,7 +44,7 @@ final class PolicyFactory {
     }
 
     private static FanOut withBounds(FanOut fanOut, Tree.Bounds bounds, Call call, VirtualTimeHost host) {
-        FanOut bounded = fanOut;
+        FanOut bounded = bounds.drains() ? fanOut.drainingOnFailure() : fanOut;
         if (bounds.keys() != 0) {
             bounded = bounded.withLimitPer((Integer task) -> key(call, task, host), bounds.perKey());
         }

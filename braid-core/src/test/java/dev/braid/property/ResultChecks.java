@@ -61,7 +61,7 @@ final class ResultChecks {
         int tasks = call.run().tasks().size();
         List<@Nullable Integer> successes = values(call.completions().all().stream().filter(end -> end.thrown() == null));
         boolean isRead = form != Form.STREAM || call.run().resultsWanted() > 0;
-        boolean partial = form == Form.OUTCOMES && call.isPartial();
+        boolean partial = form == Form.OUTCOMES && (call.isPartial() || call.drain().isPossible());
         call.require(!call.wasCancelledAtStart() || !isRead || partial, "P3 a call in a cancelled context is cancelled");
         switch (form) {
             case MAP, COLLECT -> call.require(valuesInTaskOrder(call).equals(result), "P7 results are in the order of tasks", result);
@@ -114,14 +114,18 @@ final class ResultChecks {
         // Partial outcomes for an iterator cover only the elements that it produced before the deadline.
         boolean all = !partial || call.run().source().kind() == Tree.Source.Kind.COLLECTION;
         int tasks = call.run().tasks().size();
-        boolean fits = all ? outcomes.size() == tasks : outcomes.size() <= tasks && outcomes.size() >= call.startedTasks();
+        boolean isDrained = call.drain().isPossible(); // one more outcome may stand for the unread input
+        int size = outcomes.size();
+        boolean fits = all ? size == tasks : size <= tasks + (isDrained ? 1 : 0) && size >= call.startedTasks();
+        call.require(size == tasks || call.isPartial() || outcomes.stream().anyMatch(Outcome.Cancelled.class::isInstance),
+                "P3 the outcomes of a drained call do not look complete", outcomes);
         call.require(fits, "outcomes returns one outcome for each task", outcomes.size());
         for (int task = 0; task < outcomes.size(); task++) {
             Outcome<?> outcome = (Outcome<?>) outcomes.get(task);
             call.require(matches(call, task, outcome), "P6 an outcome reports how its task ended", task, outcome);
             boolean late = outcome instanceof Outcome.Cancelled<?>(Throwable cause, _, _)
                     && cause instanceof DeadlineExceededException;
-            call.require(!(outcome instanceof Outcome.Cancelled<?>) || (partial && late),
+            call.require(!(outcome instanceof Outcome.Cancelled<?>) || (partial && late) || isDrained,
                     "only tasks that have not ended by the deadline are cancelled", outcome);
         }
     }
@@ -159,7 +163,8 @@ final class ResultChecks {
         } else if (thrown instanceof DeadlineExceededException) {
             call.require(call.hasExpired(), "P9 a DeadlineExceededException is thrown only after a deadline", thrown);
         } else if (thrown instanceof CancelledException) {
-            call.require(call.mayHaveBeenCancelledFromOutside(), "a CancelledException is thrown only after a cancel", thrown);
+            boolean isExplained = call.mayHaveBeenCancelledFromOutside() || call.drain().mayBeRequested();
+            call.require(isExplained, "a CancelledException is thrown only after a cancel or a drain", thrown);
         } else {
             call.require(
                     call.run().form().isQuorum()
@@ -198,7 +203,8 @@ final class ResultChecks {
         if (thrown == null) {
             // A reader may close the stream before reaching the failure.
             boolean enough = closedEarly && call.run().resultsWanted() <= call.deliveredResults();
-            call.require(call.isPartial() || enough, "P2 a failure is thrown", first);
+            boolean isOutcome = call.run().form() == Form.OUTCOMES && call.drain().isPossible();
+            call.require(call.isPartial() || enough || isOutcome, "P2 a failure is thrown", first);
         } else if (call.isBeforeCancel(first.get()) && !matches(first.get(), thrown)) {
             Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
             call.require(

@@ -123,6 +123,7 @@ final class StepRunner {
                 player.callNested(run, call, attempt, inShield);
             }
             case Step.CancelContext(int level) -> Player.cancel(call.enclosing(level));
+            case Step.DrainContext(int level) -> call.enclosing(level).drain().request();
             case Step.InterruptSelf() -> {
                 call.interruptChecks().recordSelfInterrupt(attempt);
                 Thread.currentThread().interrupt();

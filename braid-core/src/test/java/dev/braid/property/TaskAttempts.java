@@ -64,7 +64,9 @@ final class TaskAttempts {
         call.require(!ended, "no attempt begins after the end of its task", task);
         call.require(!isAnyRunning() || policy.isHedged(), "attempts without a hedge run one after the other", task);
         call.require(attemptsInRound() <= hedges, "a round has one attempt, and one more for a hedge", task, hedges);
-        if (attempts.isEmpty()) {
+        if (mayOutrunDrain()) {
+            call.require(!call.hasReturned(), "P1 nothing starts after the return", task);
+        } else if (attempts.isEmpty()) {
             call.sourceChecks().requireMayBegin(task);
         } else {
             call.requireOpen(task);
@@ -76,6 +78,11 @@ final class TaskAttempts {
         Attempt attempt = new Attempt(call, task, round, shared.now());
         attempts.add(attempt);
         return attempt;
+    }
+
+    /** Returns whether an attempt may have been released just before a drain, and reach the function later on a thread of its own. */
+    private boolean mayOutrunDrain() {
+        return policy.isHedged() && call.drain().isPossible();
     }
 
     /** Records that the task's function has returned or thrown. {@link Attempt#end} must be called first. */
@@ -128,7 +135,9 @@ final class TaskAttempts {
     void hedged(Duration after) {
         call.require(policy.isHedged(), "no hedge unless the policy has one", task);
         call.require(!ended, "no hedge after the end of the task", task);
-        call.requireOpen(task);
+        if (!mayOutrunDrain()) {
+            call.requireOpen(task);
+        }
         call.require(++hedges == 1, "one hedge in a round", task);
         Duration delay = Duration.ofMillis(policy.hedgeMillis());
         call.require(after.equals(delay), "a hedge reports the policy's delay", task, after);

@@ -62,6 +62,7 @@ final class TaskIterator implements Iterator<Integer> {
                 case BLOCKS -> untilInterrupted();
             }
         } catch (InterruptedException e) {
+            call.drain().sourceInterrupted();
             throw new IllegalStateException("source interrupted, at " + next, e);
         }
     }

@@ -21,6 +21,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         enum Action {
             CANCEL_THE_ROOT,
             CANCEL_A_SCOPE,
+            DRAIN_THE_ROOT,
             INTERRUPT_THE_CALLER
         }
 
@@ -198,10 +199,11 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
      * @param toleratedFailures how many tasks may fail; negative for the form's default
      * @param percent the percentage of tasks that may fail, which replaces {@code toleratedFailures}; negative if not set
      * @param partial whether {@code outcomes} returns partial results at the deadline
+     * @param drains whether a failure drains the run instead of cancelling it
      */
-    record Bounds(int keys, int perKey, int toleratedFailures, int percent, boolean partial) {
+    record Bounds(int keys, int perKey, int toleratedFailures, int percent, boolean partial, boolean drains) {
 
-        static final Bounds NONE = new Bounds(0, 1, -1, -1, false);
+        static final Bounds NONE = new Bounds(0, 1, -1, -1, false, false);
 
         int keyOf(int task) {
             return task % keys;
@@ -212,7 +214,8 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return (keys == 0 ? "" : ", " + perKey + " for each of " + keys + " keys")
                     + (percent < 0 ? "" : ", tolerating " + percent + " %")
                     + (toleratedFailures < 0 || percent >= 0 ? "" : ", tolerating " + toleratedFailures)
-                    + (partial ? ", partial on deadline" : "");
+                    + (partial ? ", partial on deadline" : "")
+                    + (drains ? ", draining on failure" : "");
         }
     }
 
@@ -300,6 +303,9 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
 
         /** Cancels the context of a call. */
         record CancelContext(int level) implements Step {}
+
+        /** Drains the context of a call. */
+        record DrainContext(int level) implements Step {}
 
         /**
          * Sets the interrupt status of the task's own thread, like code that catches an {@code InterruptedException} but cannot rethrow it.

@@ -160,6 +160,7 @@ final class TreeGenerator {
                         Arbitraries.integers().between(1, 2),
                         mostlyZero(20, 1, 2, 3, 4).map(plusOne -> plusOne - 1),
                         Arbitraries.frequency(Tuple.of(10, -1), Tuple.of(1, 0), Tuple.of(1, 40), Tuple.of(1, 100)),
+                        rarely(),
                         rarely())
                 .as(Bounds::new);
     }
@@ -197,6 +198,7 @@ final class TreeGenerator {
                 Tuple.of(24, upTo(20).map(Step.Sleep::new)),
                 Tuple.of(4, upTo(20).map(Step.Compute::new)),
                 Tuple.of(8, Arbitraries.integers().between(0, 2).map(Step.CancelContext::new)),
+                Tuple.of(6, Arbitraries.integers().between(0, 2).map(Step.DrainContext::new)),
                 Tuple.of(4, of(new Step.InterruptSelf())),
                 Tuple.of(4, Arbitraries.integers().between(0, 2).map(Step.InterruptCaller::new)),
                 Tuple.of(4, ScopeGenerator.forks()),

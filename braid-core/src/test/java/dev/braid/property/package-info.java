@@ -28,6 +28,7 @@
  *     bounded in number. A scope neither loses a failure nor throws it twice.
  * <li>P3: No task, fork or attempt starts after the first failure, a deadline or a completed {@code cancel()}, except for elements already
  *     taken from an iterator. Such an element reaches the function or the call's exception, and never runs after its key has failed.
+ *     The same holds after a drain, which interrupts no task and stops none of its nested calls.
  * <li>P4: Every call returns. Whenever no thread is runnable, each waiting call has a task in progress.
  * <li>P5: Interrupts reach only cancelled tasks, never the next task or the caller. An interrupt deferred by a shield arrives when the
  *     shield exits. A stuck task is reported once.
