@@ -10,7 +10,6 @@ public interface AttemptSource {
 
     /** Returns the worker of the hedged task that {@code attempt} belongs to, or {@code attempt} itself if the task is not hedged. */
     static TaskWorker taskOf(TaskWorker attempt) {
-        TaskWorker hedged = attempt.run().source() instanceof AttemptSource source ? source.hedgedTask() : null;
-        return hedged == null ? attempt : hedged;
+        return attempt.taskWorker();
     }
 }

@@ -3,10 +3,10 @@ package dev.braid.internal.run;
 import dev.braid.internal.crew.IteratorSource;
 
 /** What a {@link Drainer} needs to know about a parallel stage. */
-public record DrainableStage(PipelineDrain pipeline, IteratorSource input, Origin origin) {
+public record DrainableStage(PipelineDrain pipeline, IteratorSource input, StageInput origin) {
 
     /** The stages upstream. */
-    public interface Origin {
+    public interface StageInput {
 
         /** Returns whether the elements come from another parallel stage. If so, only the stage's own failure drains it. */
         boolean followsParallelStage();

@@ -6,6 +6,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.plan.RunPlan;
+import org.jspecify.annotations.Nullable;
 
 /** The operations of a run that are available to its own tasks. */
 public interface EnclosingRun {
@@ -17,6 +18,9 @@ public interface EnclosingRun {
     Source source();
 
     DrainState drain();
+
+    /** Returns the worker of the hedged task whose attempts this run executes, or null. */
+    @Nullable Worker hedgedTask();
 
     /** Returns whether the run's tasks are a pipeline's own loops, rather than calls of a user's function. */
     boolean runsStages();
