@@ -205,6 +205,11 @@ final class ResultChecks {
             boolean enough = closedEarly && call.run().resultsWanted() <= call.deliveredResults();
             boolean isOutcome = call.run().form() == Form.OUTCOMES && call.drain().isPossible();
             call.require(call.isPartial() || enough || isOutcome, "P2 a failure is thrown", first);
+        } else if (call.run().form() == Form.OUTCOMES && call.drain().followsFailure()) {
+            // The failure was to be an outcome, so whatever ends the drain is thrown instead.
+            Throwable failure = Objects.requireNonNull(first.get().thrown());
+            boolean isKept = isReported(thrown, failure) || Arrays.stream(thrown.getSuppressed()).anyMatch(each -> matches(failure, each));
+            call.require(isKept || !call.isBeforeCancel(first.get()), "P2 the failure that drained outcomes is not lost", thrown, first);
         } else if (call.isBeforeCancel(first.get()) && !matches(first.get(), thrown)) {
             Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
             call.require(
