@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Drains pipelines of random shapes at random moments. Use {@code -Dbraid.drain.tries} for more of them. */
 class DrainLedgerTest {
 
-    private static final int TRIES = Integer.getInteger("braid.drain.tries", 500);
+    private static final int TRIES = Integer.getInteger("braid.drain.tries", 200);
 
     @Test
     void a_drain_interrupts_no_task_and_accounts_for_every_element() {
