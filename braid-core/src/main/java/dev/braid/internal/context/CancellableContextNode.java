@@ -15,7 +15,7 @@ public final class CancellableContextNode extends ContextNode implements Cancell
     private volatile boolean isDrainApplied;
 
     public CancellableContextNode(ContextNode parent) {
-        super(parent, parent.deadlineNanos(), parent.isShielding());
+        super(parent, parent.fixedDeadlineNanos(), parent.isShielding());
     }
 
     @Override

@@ -42,10 +42,10 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /** Creates a child with its parent's deadline and shield. */
     protected ContextNode(ContextNode parent) {
-        this(parent, parent.deadlineNanos(), parent.shielding);
+        this(parent, parent.fixedDeadlineNanos(), parent.shielding);
     }
 
-    /** Creates a child context. {@code deadline} is the earlier of the child's own deadline and the parent's deadline. */
+    /** Creates a child context. {@code deadline} is the earlier of the child's own deadline and the parent's fixed deadline. */
     public ContextNode(ContextNode parent, long deadline, boolean shielding) {
         this(parent, deadline, shielding, parent.propagators);
     }
@@ -272,13 +272,13 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     @Override
     public final Context withTimeout(Duration timeout) {
         Durations.requirePositive(timeout, "timeout", "Context.withTimeout");
-        return new ContextNode(this, sooner(deadlineNanos(), host().nanoTime() + Durations.nanos(timeout)), shielding);
+        return new ContextNode(this, sooner(fixedDeadlineNanos(), host().nanoTime() + Durations.nanos(timeout)), shielding);
     }
 
     @Override
     public final Context withDeadline(Instant instant) {
         Objects.requireNonNull(instant, "deadline");
-        return new ContextNode(this, sooner(deadlineNanos(), nanosAt(instant)), shielding);
+        return new ContextNode(this, sooner(fixedDeadlineNanos(), nanosAt(instant)), shielding);
     }
 
     @Override
@@ -288,7 +288,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     @Override
     public final Context withPropagator(Propagator propagator) {
-        return new ContextNode(this, deadlineNanos(), shielding, propagators.with(Objects.requireNonNull(propagator, "propagator")));
+        return new ContextNode(this, fixedDeadlineNanos(), shielding, propagators.with(Objects.requireNonNull(propagator, "propagator")));
     }
 
     public final ContextNode detach() {

@@ -36,7 +36,12 @@ abstract class ContextState {
 
     private final @Nullable ContextState parent;
     private final Host host;
+
+    /** The earliest fixed deadline of this context and its ancestors. */
     private final long deadline;
+
+    /** The innermost moving deadline of this context and its ancestors, or null. Written before this context is shared. */
+    private @Nullable MovingDeadline moving;
 
     /** The outermost cancellable ancestor, or this context if there is none. */
     private final ContextState top;
@@ -67,6 +72,7 @@ abstract class ContextState {
         this.parent = parent;
         this.host = host;
         this.deadline = deadline;
+        this.moving = parent == null ? null : parent.moving;
         this.top = parent == null || parent.parent == null ? this : parent.top;
     }
 
@@ -89,11 +95,26 @@ abstract class ContextState {
     }
 
     public final long deadlineNanos() {
+        return moving == null ? deadline : ContextNode.sooner(deadline, moving.dueNanos());
+    }
+
+    /** Returns the deadline to pass to a child's constructor. It excludes any moving deadline, which the child inherits anyway. */
+    public final long fixedDeadlineNanos() {
         return deadline;
     }
 
+    /** Called by a constructor. The owner of {@code own} must {@linkplain ContextTreeNode#expire expire} this context when it is due. */
+    protected final void setMovingDeadline(MovingDeadline own) {
+        moving = own;
+    }
+
+    /** Returns the moving deadline of this context, or null if it has none or inherits it. */
+    public final @Nullable MovingDeadline ownMovingDeadline() {
+        return parent == null || parent.moving == moving ? null : moving;
+    }
+
     public final long parentDeadlineNanos() {
-        return parent == null ? NO_DEADLINE : parent.deadline;
+        return parent == null ? NO_DEADLINE : parent.deadlineNanos();
     }
 
     /** Returns the cancellation cause recorded in this context, without checking the clock or the parent. */
@@ -177,7 +198,7 @@ abstract class ContextState {
 
     /** Returns whether a deadline or a task timeout has cancelled this context. Reads the clock, because the timer may be late. */
     final boolean hasExpired() {
-        if (deadline == NO_DEADLINE) {
+        if (deadlineNanos() == NO_DEADLINE) {
             return false;
         }
         applyOverdueCancellation();
@@ -199,7 +220,8 @@ abstract class ContextState {
     }
 
     private boolean isDeadlinePassed() {
-        return deadline != NO_DEADLINE && deadline - host.nanoTime() <= 0;
+        // Read the clock first, because a moving deadline may be postponed in between.
+        return (deadline != NO_DEADLINE || moving != null) && host.nanoTime() - deadlineNanos() >= 0;
     }
 
     /**
@@ -212,7 +234,7 @@ abstract class ContextState {
         if (parentEnd == null || parentEnd.cause() == null) {
             return hasOwnDeadline() && isDeadlinePassed() ? ContextEnd.expired(this) : null;
         }
-        if (hasOwnDeadline() && deadline - parentEnd.nanos() <= 0) {
+        if (hasOwnDeadline() && deadlineNanos() - parentEnd.nanos() <= 0) {
             return ContextEnd.expired(this);
         }
         return parentEnd.inheritedBy(this, parentEnd.cause());
@@ -293,6 +315,16 @@ abstract class ContextState {
     /** Returns whether this context has a deadline that differs from its parent's. An inherited deadline is enforced by the parent. */
     final boolean hasOwnDeadline() {
         ContextState above = activeParent();
-        return deadline != NO_DEADLINE && (above == null || deadline != above.deadline);
+        long due = deadlineNanos();
+        return due != NO_DEADLINE && (above == null || due != above.deadlineNanos());
+    }
+
+    /** Returns the deadline for which this context needs a timer, or {@link #NO_DEADLINE} if other code enforces its deadline. */
+    final long timerDeadlineNanos() {
+        ContextState above = activeParent();
+        if (above != null && above.moving != moving && ownMovingDeadline() == null) {
+            return deadlineNanos(); // the owner of the moving deadline has finished
+        }
+        return above == null || deadline != above.deadline ? deadline : NO_DEADLINE;
     }
 }

@@ -315,7 +315,8 @@ public abstract class ContextTreeNode extends ContextState {
 
     /** Starts the timer that cancels this context at its deadline; returns null if the deadline is inherited or absent. */
     public final @Nullable Timer startDeadline() {
-        return hasOwnDeadline() ? host().schedule(Math.max(0, deadlineNanos() - host().nanoTime()), this::expire) : null;
+        long due = timerDeadlineNanos();
+        return due == NO_DEADLINE ? null : host().schedule(Math.max(0, due - host().nanoTime()), this::expire);
     }
 
     /** Cancels this context because its deadline has passed, unless the deadline is inherited. Does not block. */

@@ -71,7 +71,7 @@ public record RunOptions(
     public long enclosingDeadline(ContextNode parent) {
         long enclosing = parent.deadlineNanos();
         if (enclosing == ContextNode.NO_DEADLINE || margin.isZero()) {
-            return enclosing;
+            return parent.fixedDeadlineNanos();
         }
         return enclosing - Math.min(Durations.nanos(margin), Math.max(0, (enclosing - parent.host().nanoTime()) / 2));
     }

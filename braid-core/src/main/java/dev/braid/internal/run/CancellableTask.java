@@ -3,6 +3,7 @@ package dev.braid.internal.run;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.ContextSupplier;
+import dev.braid.internal.context.MovingDeadline;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
@@ -49,9 +50,14 @@ public abstract class CancellableTask implements ContextSupplier {
     /** Returns the parent of the task's context. */
     protected abstract ContextNode parent();
 
-    /** Returns the deadline of the task's context. */
+    /** Returns the fixed deadline of the task's context. */
     protected long deadlineNanos() {
-        return parent().deadlineNanos();
+        return parent().fixedDeadlineNanos();
+    }
+
+    /** Returns the task's own moving deadline, or null if it has none. */
+    protected @Nullable MovingDeadline movingDeadline() {
+        return null;
     }
 
     @Override
@@ -174,6 +180,10 @@ public abstract class CancellableTask implements ContextSupplier {
 
         OwnContext() {
             super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false, CancellableTask.this.propagators());
+            MovingDeadline moving = movingDeadline();
+            if (moving != null) {
+                setMovingDeadline(moving);
+            }
         }
 
         @Override
