@@ -204,6 +204,16 @@ public interface Observer {
          */
         default void partial() {}
 
+        /**
+         * Called for each optional {@linkplain Parts part} that has no result, if the block has returned and all required parts have
+         * succeeded. A part that {@link Parts#cancelOptional()} has cancelled counts only if its result was asked for. Runs before
+         * {@link #ended}, on the same thread.
+         *
+         * @param part the part's name as in messages, or an empty string if the system property {@code braid.element-text} is {@code false}
+         * @param outcome why the part is missing
+         */
+        default void partMissing(String part, Outcome<?> outcome) {}
+
         /** Called when the run has finished; see {@link Observer#runEnded}. */
         default void ended(Summary summary) {}
     }

@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
- * A part may itself wait for another part, unless the policy's concurrency limit keeps the other part from running.
+ *
+ * <p><b>Dependencies.</b> A part may itself wait for another part. The wait counts against deadlines, but not against the part's
+ * {@linkplain FanOut#withTaskTimeout task timeout} or hedge delay, so read the context's remaining time only after the wait. The wait
+ * throws an {@link IllegalStateException} if parts wait for each other, or if waiting parts occupy the whole concurrency limit. Where such
+ * a deadlock is possible but not certain, for example in a hedge or a nested call, the task timeout keeps running instead.
  *
  * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
  * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside that part.
@@ -32,16 +36,20 @@ import org.jspecify.annotations.Nullable;
  * call. If an optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see
  * every failure. If required parts throw different checked exceptions, the call declares their common supertype.
  *
+ * <p><b>Logging.</b> The failure of an optional part is logged as a warning when the call finishes, unless the block or a part has called
+ * {@link Optional#outcome()}. Failures with the same exception classes and the same origin are logged at most once a minute for each part,
+ * and for at most five parts. A part that was cancelled, for example at the call's deadline, has not failed.
+ *
  * <p><b>Deadlines.</b> Parts that are still running at the deadline are cancelled. If all required parts have succeeded by then, the call
  * returns a response without the cancelled parts.
  *
  * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because parts may have side
  * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
  *
- * <p><b>Permits.</b> If one part waits for another and none of the policy's {@link Permits} are free, the waiting part lends its permits to
- * the other, so the two cannot deadlock. Acquire the resource that the permits protect only after the wait, because a connection held
- * during the wait is not covered by a permit. The waiting part's task timeout keeps running. Unless it is cancelled, the part resumes only
- * when its permits have been returned. Permits acquired with {@link Permits#call} are not lent.
+ * <p><b>Permits.</b> If one part waits for another and none of the call's {@link Permits} are free, the waiting part lends its permits to
+ * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait. Acquire the resource
+ * that the permits protect only after the wait, because a connection held during the wait is not covered by a permit. Unless it is
+ * cancelled, the part resumes only when it has its permits back. Permits acquired with {@link Permits#call} are not lent.
  */
 public sealed interface Parts permits PartsRun {
 
@@ -55,11 +63,30 @@ public sealed interface Parts permits PartsRun {
     <R extends @Nullable Object, X extends Exception> Required<R> required(String name, TaskCallable<? extends R, X> call) throws X;
 
     /**
+     * Like {@link #required(String, TaskCallable)}, with a policy for this part. The options that {@code policy} sets, such as a task
+     * timeout or retries, replace those of the whole call, and the others stay in effect. Deadlines, permits, rate limits, propagated
+     * values, observers and discard actions add up instead. A pool or rate that both policies have is charged once, at the part's cost.
+     * Options that have no effect on {@link FanOut#call} have none here.
+     *
+     * <p>The part fails with a {@link DeadlineExceededException} if the deadline of {@code policy} passes before that of the whole call.
+     * Observers see the part as one task of the whole call, and its attempts in a nested run. That run has the name of {@code policy} or,
+     * if it has none of its own, a name such as {@code page part}.
+     *
+     * @throws X never; it is declared so that the compiler can infer what the whole call may throw
+     * @throws IllegalArgumentException if both policies have the same pool of permits, at different costs
+     */
+    <R extends @Nullable Object, X extends Exception> Required<R> required(String name, FanOut policy, TaskCallable<? extends R, X> call)
+            throws X;
+
+    /**
      * Starts a part that may fail or miss the deadline.
      *
      * @param name identifies the part in messages and in {@link #missing()}
      */
     <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call);
+
+    /** Like {@link #optional(String, TaskCallable)}, with a {@linkplain #required(String, FanOut, TaskCallable) policy for this part}. */
+    <R extends @Nullable Object> Optional<R> optional(String name, FanOut policy, TaskCallable<? extends R, ?> call);
 
     /**
      * Waits for all optional parts, including any that start in the meantime. Returns the names of the optional parts that have no result,
@@ -104,7 +131,7 @@ public sealed interface Parts permits PartsRun {
         /** Waits for the part and returns its result, or {@code substitute} if the part failed or missed the deadline. */
         R or(R substitute) throws InterruptedException;
 
-        /** Waits for the part and returns its outcome. If the part is missing, the outcome tells you why. */
+        /** Waits for the part and returns its outcome. If the part is missing, the outcome tells you why, and nothing is logged. */
         Outcome<R> outcome() throws InterruptedException;
     }
 }

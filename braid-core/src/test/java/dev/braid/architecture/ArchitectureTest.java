@@ -339,7 +339,7 @@ class ArchitectureTest {
                         "dev.braid.internal.host to [dev.braid.test]",
                         "dev.braid.internal.propagation to"
                                 + " [dev.braid.micrometer, dev.braid.opentelemetry, dev.braid.slf4j, dev.braid.spring]",
-                        "dev.braid.internal.text to [dev.braid.view]",
+                        "dev.braid.internal.text to [dev.braid.micrometer, dev.braid.opentelemetry, dev.braid.view]",
                         "dev.braid.internal.throttle to [dev.braid.view]");
     }
 

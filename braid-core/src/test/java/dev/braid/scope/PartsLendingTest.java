@@ -98,7 +98,13 @@ class PartsLendingTest {
                 pool.run(() -> query(1));
             });
 
-            assertThat(dependent(PAGES.withPermits(pool).withTaskTimeout(ofMillis(3_500)), Parts.Required::get)).isEqualTo("missing");
+            String result = PAGES.withPermits(pool).parts(page -> {
+                var user = page.required("user", failing(1, 3));
+                Context.sleep(ofMillis(1));
+                return page.<String>optional("orders", FanOut.unlimited().withTimeout(ofMillis(3_500)), user::get).or("missing");
+            });
+
+            assertThat(result).isEqualTo("missing");
             Simulation.awaitOthers();
         });
     }

@@ -1,7 +1,6 @@
 package dev.braid.kotlin
 
 import dev.braid.FanOut
-import dev.braid.Outcome
 import dev.braid.Parts
 
 /** The receiver of a [parts] block, which fetches the parts of one response concurrently. See [Parts] for details. */
@@ -10,15 +9,23 @@ public class AnswerParts internal constructor(private val parts: Parts) {
     /** Starts a required part. If it fails, the whole call fails. */
     public fun <R> required(name: String, call: () -> R): Parts.Required<R> = parts.required<R, Exception>(name, call)
 
+    /** Starts a required part, whose [policy] overrides or adds to that of the whole call. */
+    public fun <R> required(name: String, policy: FanOut, call: () -> R): Parts.Required<R> =
+        parts.required<R, Exception>(name, policy, call)
+
     /** Starts an optional part, which is allowed to fail or time out. */
     public fun <R> optional(name: String, call: () -> R): Parts.Optional<R> = parts.optional(name, call)
+
+    /** Starts an optional part, whose [policy] overrides or adds to that of the whole call. */
+    public fun <R> optional(name: String, policy: FanOut, call: () -> R): Parts.Optional<R> = parts.optional(name, policy, call)
 
     /** Waits for all optional parts, and returns the names of the parts that failed or timed out. */
     public fun missing(): List<String> = parts.missing()
 }
 
-/** Waits for this part and returns its value, or null if it failed or timed out. */
-public fun <R : Any> Parts.Optional<R>.orNull(): R? = (outcome() as? Outcome.Success)?.value
+/** Waits for this part and returns its value, or null if it failed or timed out. As with `or`, a failure is still logged. */
+@Suppress("UNCHECKED_CAST") // `or` only returns its argument
+public fun <R : Any> Parts.Optional<R>.orNull(): R? = (this as Parts.Optional<R?>).or(null)
 
 /**
  * Runs [block] on the calling thread and returns its result. The parts that it starts run concurrently under [policy], and this function

@@ -186,6 +186,17 @@ class FormsTest {
     }
 
     @Test
+    fun a_part_can_have_its_own_policy() {
+        val retrying = any.withRetry(Retry.times(1))
+        val calls = AtomicInteger()
+        val flaky = { if (calls.incrementAndGet() % 2 == 1) throw IOException("HTTP 500") else "ok" }
+
+        val text = parts(any) { required("name", retrying, flaky).get() + optional("stars", retrying, flaky).orNull() }
+
+        assertThat(text).isEqualTo("okok")
+    }
+
+    @Test
     fun a_when_expression_covers_all_outcomes_without_an_else_branch() {
         val texts = listOf(1, 2).outcomes(any) { if (it == 2) throw IOException("connection refused") else 45 }.map {
             when (it) {

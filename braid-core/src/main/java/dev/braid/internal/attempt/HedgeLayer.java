@@ -64,7 +64,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 function,
                 fanIn,
                 observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context));
-        source.setTimerFactory(() -> context.host().schedule(delay, () -> {
+        source.setTimerFactory(passed -> context.host().schedule(Math.max(0, delay - passed), () -> {
             if (!worker.drain().isDraining() && source.releaseSecond()) {
                 attempts.ensureWorkers();
             }

@@ -9,11 +9,11 @@ import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The source of a hedged task's two attempts: the first can be claimed at once, the second after {@link #releaseSecond()}. */
-public final class HedgeSource implements Source, AttemptSource {
+public final class HedgeSource implements Source, AttemptSource, PausableTimer {
 
     // The states are FIRST_READY → FIRST_ALONE → SECOND_READY → CLOSED. Any state can also move directly to CLOSED.
     private static final int FIRST_READY = 0;
@@ -31,12 +31,13 @@ public final class HedgeSource implements Source, AttemptSource {
      */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
 
-    /** Schedules {@link #releaseSecond()}. This factory is set before the run starts, and is called on the first attempt's thread. */
-    private Supplier<Timer> timerFactory = () -> () -> {};
+    /** Schedules {@link #releaseSecond()}, given how much of the delay has passed. This factory is set before the run starts. */
+    private LongFunction<Timer> timerFactory = _ -> () -> {};
 
-    // The first attempt's thread writes these two fields when the function starts. They are read after the run.
+    // The first attempt's thread writes these fields from when the function starts. They are read after the run.
     private @Nullable Timer timer;
     private long startedAt;
+    private long pausedAt;
 
     /** The first attempt's worker. The worker's thread writes this field, and reports read it. */
     private volatile @Nullable Worker first;
@@ -57,16 +58,35 @@ public final class HedgeSource implements Source, AttemptSource {
         return hedged;
     }
 
-    void setTimerFactory(Supplier<Timer> schedule) {
+    void setTimerFactory(LongFunction<Timer> schedule) {
         timerFactory = schedule;
     }
 
     /** Called when the function of the first attempt starts. */
     void startTimer(Host host) {
         startedAt = host.nanoTime();
-        timer = timerFactory.get();
+        timer = timerFactory.apply(0);
     }
 
+    /** Only the first attempt's own thread pauses the delay. A hedge would wait just as long, and then repeat the call for nothing. */
+    @Override
+    public void pause() {
+        if (TaskWorker.requireCurrent() == first) {
+            cancelTimer();
+            pausedAt = TaskWorker.requireCurrent().run().context().host().nanoTime();
+        }
+    }
+
+    @Override
+    public void resume() {
+        if (TaskWorker.requireCurrent() == first) {
+            long passed = pausedAt - startedAt;
+            startedAt = TaskWorker.requireCurrent().run().context().host().nanoTime() - passed;
+            timer = timerFactory.apply(passed);
+        }
+    }
+
+    /** Returns when the first attempt's function started, plus the length of its pauses. */
     long startedAt() {
         return startedAt;
     }
@@ -76,7 +96,7 @@ public final class HedgeSource implements Source, AttemptSource {
         return first instanceof TaskWorker worker ? worker.waitingFor() : null;
     }
 
-    /** Cancels the timer, if one was started. Called after the run. */
+    /** Cancels the timer, if one was started. */
     void cancelTimer() {
         if (timer != null) {
             timer.cancel();

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt with a timeout. */
-final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
+sealed class TimedAttempt extends CancellableTask implements ExpiringAttempt permits PartAttempt {
 
     private final TaskWorker worker;
     private final Duration timeout;
@@ -77,7 +77,7 @@ final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
 
     @Override
     protected long deadlineNanos() {
-        return ContextNode.sooner(parent().deadlineNanos(), due);
+        return ContextNode.sooner(parent().fixedDeadlineNanos(), due);
     }
 
     @Override

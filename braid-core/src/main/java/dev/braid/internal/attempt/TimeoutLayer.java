@@ -8,6 +8,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.run.AttemptSource;
+import dev.braid.internal.run.PartTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import dev.braid.internal.text.Durations;
@@ -43,7 +44,7 @@ public final class TimeoutLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        TimedAttempt attempt = new TimedAttempt(worker, timeout, worker.run().context().host().nanoTime() + nanos);
+        TimedAttempt attempt = newAttempt(worker, task);
         Object result;
         try {
             attempt.begin();
@@ -55,6 +56,12 @@ public final class TimeoutLayer extends WorkerFunction {
             worker.endAttempt();
         }
         return result;
+    }
+
+    private TimedAttempt newAttempt(TaskWorker worker, Object task) {
+        long due = worker.run().context().host().nanoTime() + nanos;
+        Object part = PartTask.partOf(task);
+        return part == null ? new TimedAttempt(worker, timeout, due) : new PartAttempt(worker, timeout, due, part);
     }
 
     /** Finishes an attempt that threw. Returns the timeout exception if the timeout caused the failure, otherwise {@code thrown}. */

@@ -4,13 +4,18 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.Fork;
 import dev.braid.Outcome;
 import dev.braid.Parts;
+import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitLoans;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.TaskNames;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
+import dev.braid.internal.text.ElementText;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +24,13 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     private final ScopeRun<?> scope;
     private final String name;
+    private final long position;
     private final ForkCompletionSignal signal;
     private final PermitLoans.Borrower borrower;
+    private final PartWaits waits;
+
+    /** Applies the part's own policy; null if it has none. */
+    private final @Nullable PartCall<R> ownPolicy;
 
     /** Lets an optional part be cancelled individually; null for a required part. */
     private final @Nullable CancellableTask cancellable;
@@ -34,25 +44,26 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
      */
     private volatile @Nullable Throwable cancelledAlone;
 
-    private PartFork(ScopeRun<?> scope, String name, PermitLoans loans, @Nullable CancellableTask cancellable) {
+    // Set by the threads that read the part, and read once all parts have finished.
+    private boolean wasAskedFor;
+    private boolean wasOutcomeChecked;
+
+    enum PartKind { REQUIRED, OPTIONAL }
+
+    PartFork(PartKind kind, String name, @Nullable PartPlan plan, ScopeRun<?> scope, PermitLoans loans, PartWaits waits) {
         this.scope = scope;
         this.name = name;
-        this.cancellable = cancellable;
+        this.position = scope.forkCount();
+        this.waits = waits;
         this.signal = new ForkCompletionSignal(scope, "parts");
-        this.borrower = loans.newBorrower();
-    }
-
-    static <R extends @Nullable Object> PartFork<R> required(ScopeRun<?> scope, String name, PermitLoans loans) {
-        return new PartFork<>(scope, name, loans, null);
-    }
-
-    static <R extends @Nullable Object> PartFork<R> optional(ScopeRun<?> scope, String name, PermitLoans loans) {
-        return new PartFork<>(scope, name, loans, new CancellableTask() {
+        this.borrower = loans.newBorrower(plan == null ? List.of() : plan.ownPools());
+        this.cancellable = kind == PartKind.REQUIRED ? null : new CancellableTask() {
             @Override
             protected ContextNode parent() {
                 return scope.context();
             }
-        });
+        };
+        this.ownPolicy = plan == null ? null : new PartCall<>(this, plan.run());
     }
 
     static PartFork<?> of(ForkTask<?, ?> fork) {
@@ -67,6 +78,24 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         return name;
     }
 
+    /** Returns the name to show in messages and reports, which is empty if element text is turned off. */
+    String shownName() {
+        return TaskNames.VERBATIM.brief(name);
+    }
+
+    String describe() {
+        return "part" + ElementText.inParentheses(shownName());
+    }
+
+    boolean isOf(ScopeRun<?> other) {
+        return scope == other;
+    }
+
+    /** Returns whether this part was started after {@code other}, and thus gets its slot later. */
+    boolean follows(PartFork<?> other) {
+        return position > other.position;
+    }
+
     boolean isOptional() {
         return cancellable != null;
     }
@@ -75,8 +104,18 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         return ended != null;
     }
 
-    /** Runs all {@code attempts} of the part's fork, on the thread of {@code worker}. */
-    @Nullable Object run(TaskWorker worker, Object fork, TaskFunction<Object, @Nullable Object, Exception> attempts) throws Exception {
+    /** Forks the part. The name is the task's element, so that messages show the name. */
+    void start(String method, TaskCallable<? extends R, ?> call) {
+        PartCall<R> own = ownPolicy;
+        if (own != null && own.discardHandler() != DiscardHandler.NONE) {
+            scope.trackResults();
+        }
+        scope.<String, R>fork(method, name, own == null ? _ -> call.call() : _ -> own.run(call), this);
+    }
+
+    /** Runs all attempts of the part's fork, on the thread of {@code worker}. {@code ofPage} applies the policy of the whole call. */
+    @Nullable Object run(TaskWorker worker, Object fork, TaskFunction<Object, @Nullable Object, Exception> ofPage) throws Exception {
+        TaskFunction<Object, @Nullable Object, Exception> attempts = ownPolicy == null ? ofPage : _ -> runOnce(worker, fork, ownPolicy);
         if (cancellable == null) {
             return attempts instanceof WorkerFunction layer ? layer.apply(worker, fork) : attempts.apply(fork);
         }
@@ -94,6 +133,13 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         } finally {
             cancellable.detach(worker, null);
         }
+    }
+
+    private @Nullable Object runOnce(TaskWorker worker, Object fork, PartCall<R> own) throws Exception {
+        worker.beginAttempt(1); // the worker's previous task may have been retried
+        Object result = ((ForkTask<?, ?>) fork).run();
+        scope.results().add(result, own.discardHandler());
+        return result;
     }
 
     /** Cancels the part if it is optional and has not finished. */
@@ -115,6 +161,22 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         }
     }
 
+    /** Tells observers if the response lacks this part. A part that was cancelled because nobody needs it is not lacking. */
+    void reportIfMissing() {
+        ForkTask<?, ?> fork = ended;
+        if (fork != null && fork.state() != Fork.State.SUCCEEDED && (wasAskedFor || cancelledAlone == null)) {
+            scope.reportMissingPart(shownName(), outcomeOf(fork));
+        }
+    }
+
+    /** Logs a failure that neither the call's exception nor {@link #outcome()} has revealed. Called after the call's join. */
+    void logUncheckedFailure() {
+        ForkTask<?, ?> fork = ended;
+        if (fork != null && fork.state() == Fork.State.FAILED && !wasOutcomeChecked && tolerates(fork.cause().orElseThrow())) {
+            PartFailureLog.INSTANCE.log(scope.context().host(), scope.label(), this, fork.cause().orElseThrow());
+        }
+    }
+
     @Override
     public void onEnded(ForkTask<?, ?> fork) {
         ended = fork;
@@ -129,7 +191,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     @Override
     public R get() throws InterruptedException {
         require();
-        return outcome().getOrThrow();
+        return outcomeOf(awaitEnd()).getOrThrow();
     }
 
     /** Waits for the part, and throws if it has no result. */
@@ -153,8 +215,11 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     private ForkTask<?, ?> awaitEnd() throws InterruptedException {
-        if (ended == null) {
-            borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
+        wasAskedFor = true;
+        if (ended == null && scope.isInBlock()) {
+            signal.awaitUntil(this::hasEnded);
+        } else if (ended == null) {
+            waits.await(this, () -> borrower.lendDuring(() -> signal.awaitUntil(this::hasEnded)));
         }
         scope.discardLateObjects();
         ForkTask<?, ?> fork = Objects.requireNonNull(ended);
@@ -170,13 +235,20 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     @Override
     public R or(R substitute) throws InterruptedException {
-        return outcome() instanceof Outcome.Success<R>(var value, _) ? value : substitute;
+        return outcomeOf(awaitEnd()) instanceof Outcome.Success<R>(var value, _) ? value : substitute;
     }
 
     @Override
-    @SuppressWarnings("unchecked") // this part's fork returns an R
     public Outcome<R> outcome() throws InterruptedException {
-        var outcome = (Outcome<R>) awaitEnd().outcomeNow();
+        Outcome<R> outcome = outcomeOf(awaitEnd());
+        wasOutcomeChecked = true;
+        return outcome;
+    }
+
+    @SuppressWarnings("unchecked") // this part's fork returns an R
+    private Outcome<R> outcomeOf(ForkTask<?, ?> fork) {
+        var ofFork = (Outcome<R>) fork.outcomeNow();
+        Outcome<R> outcome = ownPolicy == null ? ofFork : ownPolicy.withAttempts(ofFork);
         Throwable cause = cancelledAlone;
         return cause != null && outcome instanceof Outcome.Cancelled<R>(_, var thrown, int attempts)
                 ? new Outcome.Cancelled<>(cause, thrown, attempts)

@@ -1,11 +1,14 @@
 package dev.braid.internal.form;
 
+import dev.braid.FanOut;
 import dev.braid.Parts;
 import dev.braid.PartsFunction;
 import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.form.PartFork.PartKind;
 import dev.braid.internal.limit.PermitLoans;
+import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
 import dev.braid.internal.run.TaskWorker;
@@ -22,13 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class PartsRun implements Parts {
 
     private final ScopeRun<Exception> scope;
-    private final PermitLoans loans = new PermitLoans();
+    private final RunPlan plan;
+    private final PartWaits waits;
+    private final PermitLoans loans;
 
     /** The parts by their names, in the order in which they started. */
     private final Map<String, PartFork<?>> parts = Collections.synchronizedMap(new LinkedHashMap<>());
 
-    private PartsRun(ScopeRun<Exception> scope) {
+    private PartsRun(ScopeRun<Exception> scope, RunPlan plan) {
         this.scope = scope;
+        this.plan = plan;
+        this.waits = new PartWaits(scope, plan);
+        this.loans = new PermitLoans(plan.attempts().shared());
     }
 
     public static <R extends @Nullable Object> R call(RunPlan policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
@@ -39,11 +47,13 @@ public final class PartsRun implements Parts {
                 .with(TaskNames.VERBATIM)
                 .withCostsOf(fork -> PartFork.of((ForkTask<?, ?>) fork).borrower());
         var scope = new ScopeRun<Exception>("parts", plan, PartsRun::asParts);
-        var run = new PartsRun(scope);
+        var run = new PartsRun(scope, plan);
         try {
             return scope.<R>call(_ -> run.<R>runBlock(block));
         } finally {
-            run.parts().forEach(PartFork::completeContext);
+            List<PartFork<?>> all = run.parts();
+            all.forEach(PartFork::completeContext);
+            all.forEach(PartFork::logUncheckedFailure);
         }
     }
 
@@ -63,6 +73,9 @@ public final class PartsRun implements Parts {
         } catch (Throwable thrown) {
             scope.results().add(result); // the caller will not receive the result, so it must be discarded
             throw thrown;
+        }
+        if (plan.hasObservers()) {
+            parts().forEach(PartFork::reportIfMissing);
         }
         return result;
     }
@@ -91,23 +104,38 @@ public final class PartsRun implements Parts {
 
     @Override
     public <R extends @Nullable Object, X extends Exception> Required<R> required(String name, TaskCallable<? extends R, X> call) {
-        return begin("Parts.required", PartFork.<R>required(scope, Objects.requireNonNull(name, "name"), loans), call);
+        return begin(PartKind.REQUIRED, name, null, call);
+    }
+
+    @Override
+    public <R extends @Nullable Object, X extends Exception> Required<R> required(
+            String name, FanOut policy, TaskCallable<? extends R, X> call) {
+        return begin(PartKind.REQUIRED, name, Objects.requireNonNull(policy, "policy"), call);
     }
 
     @Override
     public <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call) {
-        return begin("Parts.optional", PartFork.<R>optional(scope, Objects.requireNonNull(name, "name"), loans), call);
+        return begin(PartKind.OPTIONAL, name, null, call);
     }
 
-    private <R extends @Nullable Object> PartFork<R> begin(String method, PartFork<R> part, TaskCallable<? extends R, ?> call) {
+    @Override
+    public <R extends @Nullable Object> Optional<R> optional(String name, FanOut policy, TaskCallable<? extends R, ?> call) {
+        return begin(PartKind.OPTIONAL, name, Objects.requireNonNull(policy, "policy"), call);
+    }
+
+    private <R extends @Nullable Object> PartFork<R> begin(
+            PartKind kind, String name, @Nullable FanOut policy, TaskCallable<? extends R, ?> call) {
+        Objects.requireNonNull(name, "name");
         Objects.requireNonNull(call, "call");
+        String method = kind == PartKind.REQUIRED ? "Parts.required" : "Parts.optional";
+        PartPlan own = policy == null ? null : PartPlan.of(method, plan, Policy.planOf(policy));
+        var part = new PartFork<R>(kind, name, own, scope, loans, waits);
         if (parts.putIfAbsent(part.name(), part) != null) {
             throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): a part with this name already exists;"
                     + " give each part a unique name, or use a nested parts call inside a part that is retried or hedged");
         }
         try {
-            // The name is the task's element, so that messages show the name.
-            scope.<String, R>fork(method, part.name(), _ -> call.call(), part);
+            part.start(method, call);
         } catch (Throwable thrown) {
             parts.remove(part.name());
             throw thrown;

@@ -117,7 +117,8 @@ public final class JointAcquisition {
     }
 
     private boolean tryTake(PermitContext next) {
-        return next.tryTake(next.weight() > 0 && next.pool().isQueued() ? PoolLanes.keysAt(next.pool(), limits()) : List.of());
+        return next.tryTake(next.weight() > 0 && next.pool().isQueued() ? PoolLanes.keysAt(next.pool(), limits()) : List.of())
+                || next.tryBorrow(); // yielding the other pools first could pass them back and forth between two borrowers forever
     }
 
     private void awaitPool(PermitContext awaited, Requester requester) throws InterruptedException {
@@ -155,13 +156,13 @@ public final class JointAcquisition {
     private void yieldAll(List<Object> lanes, long leaseNanos) {
         for (int i = 0; i < pools.length; i++) {
             boolean isOlder = blocked == pools.length || pools[i].pool().id() < pools[blocked].pool().id();
-            if (leaseNanos > 0 && isOlder && !pools[i].hasLostPermits()) {
+            if (leaseNanos > 0 && isOlder && !pools[i].hasLostPermits() && !pools[i].isNeededByLenders()) {
                 pools[i].reserve();
             } else {
                 pools[i].cancelReservation();
             }
             pools[i].yieldIn(lanes);
-            if (i > blocked) {
+            if (i != blocked && !isOlder) {
                 pools[i].repayLoan();
             }
         }

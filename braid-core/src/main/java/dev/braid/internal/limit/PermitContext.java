@@ -1,5 +1,7 @@
 package dev.braid.internal.limit;
 
+import dev.braid.CancelledException;
+import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.Waiter;
@@ -133,10 +135,24 @@ public final class PermitContext extends HoldingContext {
             }
         } finally {
             TaskWorker.endWaitOfCaller();
-            if (account != null && account.withdrawRequest()) {
-                returnToPool();
-                holding = Holding.BORROWED;
-            }
+            acceptLoan();
+        }
+    }
+
+    /** Borrows the permits if a waiting part offers them now. */
+    boolean tryBorrow() {
+        if (account != null) {
+            account.requestLoan(new Waiter(this));
+            acceptLoan();
+        }
+        return holding == Holding.BORROWED;
+    }
+
+    /** Withdraws the request for a loan, and uses the loan if it has been granted. */
+    private void acceptLoan() {
+        if (account != null && account.withdrawRequest()) {
+            returnToPool();
+            holding = Holding.BORROWED;
         }
     }
 
@@ -144,6 +160,9 @@ public final class PermitContext extends HoldingContext {
         leaveLanes();
         queued.returning = hasYielded();
         queued.displaceable = request.isBounded();
+        if (isNeededByLenders()) {
+            queued.laneKeys = List.of();
+        }
         entry = queued.returning ? entry : queued;
         try {
             if (!source.tryEnqueue(queued, request.maxWaiting())) {
@@ -205,6 +224,14 @@ public final class PermitContext extends HoldingContext {
         reserved = permits;
     }
 
+    /**
+     * Returns whether this pool is a part's own, in a call that also has a pool. Parts hold the call's permits while they, or the parts
+     * that they wait for, queue for this pool. A lane or lease here would block them on behalf of an attempt that is waiting for them.
+     */
+    boolean isNeededByLenders() {
+        return account != null && account.isBesideCallPools();
+    }
+
     boolean hasLostPermits() {
         return hasYielded() && reserved == 0;
     }
@@ -214,13 +241,45 @@ public final class PermitContext extends HoldingContext {
     }
 
     /**
-     * Repays borrowed permits before waiting for an earlier pool. Otherwise an attempt and its hedge could each hold a loan that the other
+     * Repays borrowed permits before waiting for an older pool. Otherwise an attempt and its hedge could each hold a loan that the other
      * needs.
      */
     void repayLoan() {
         if (holding == Holding.BORROWED) {
             Objects.requireNonNull(account).repay();
             holding = Holding.NOTHING;
+        }
+    }
+
+    /**
+     * Reacquires yielded permits for code that is already running, ahead of the queue and regardless of its bound. Returns without them
+     * only if this context is cancelled. An interrupt may be meant for a nested task, so it does not stop the wait.
+     */
+    void takeBack() {
+        boolean interrupted = false;
+        try {
+            while (!isCancelled() && !tryTake(List.of())) {
+                var queued = new QueueEntry(this, () -> PermitLoans.class, weight);
+                queued.returning = true;
+                try {
+                    source.tryEnqueue(queued, Integer.MAX_VALUE);
+                    queued.waiter.await();
+                    holding = Holding.OWN;
+                } catch (InterruptedException _) {
+                    interrupted = true;
+                } catch (CancelledException | DeadlineExceededException _) {
+                    // The loop ends.
+                } finally {
+                    if (holding != Holding.OWN) {
+                        source.abandon(queued);
+                    }
+                }
+            }
+            begin(); // an adaptive pool must not count the wait as latency
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

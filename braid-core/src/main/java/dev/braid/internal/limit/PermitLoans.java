@@ -7,8 +7,10 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.plan.SharedLimitOptions;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +25,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again. In addition, every waiting part
  * that still holds the resource would push usage above the pool size, even if the awaited part has permits of its own.
+ *
+ * <p>Loans suffice for the pools of the call's policy, which all of its parts use. They do not for a pool that only a part's own policy
+ * has: the holder may wait for a part that needs another pool, whose holders in other calls wait for the first pool. A part therefore
+ * yields such permits to the pool while any of its threads waits, and then takes them back in the order in which the pools were created.
  */
 public final class PermitLoans {
 
     private record LoanOffer(Account lender, Borrower to) {}
 
+    private final SharedLimitOptions callLimits;
+
     @GuardedBy("this")
     private final List<LoanOffer> offers = new ArrayList<>();
 
-    /** Returns the borrower for a new part of this call. */
-    public Borrower newBorrower() {
-        return new Borrower();
+    public PermitLoans(SharedLimitOptions callLimits) {
+        this.callLimits = callLimits;
+    }
+
+    /** Returns the borrower for a new part of this call. {@code ownPools} are the part's pools that the call's policy does not have. */
+    public Borrower newBorrower(List<PermitPool> ownPools) {
+        return new Borrower(ownPools);
     }
 
     /** Grants every loan that is possible now. Allocates nothing, because this method runs while permits are being released. */
@@ -58,8 +70,11 @@ public final class PermitLoans {
     public final class Borrower {
 
         private final IntrusiveList<Account> requests = new IntrusiveList<>();
+        private final List<PermitPool> ownPools;
 
-        private Borrower() {}
+        private Borrower(List<PermitPool> ownPools) {
+            this.ownPools = ownPools;
+        }
 
         Account openAccount(PermitContext holder) {
             return new Account(this, holder);
@@ -69,7 +84,40 @@ public final class PermitLoans {
          * Runs {@code wait}, which blocks on this part. During the wait, the calling part's permits are available for this part to borrow.
          */
         public void lendDuring(TaskRunnable<RuntimeException> wait) throws InterruptedException {
-            lendDuring(wait, CurrentContext.node().holder());
+            ContextNode context = CurrentContext.node();
+            HoldingContext innermost = context.holder();
+            if (innermost == null) {
+                wait.run();
+                return;
+            }
+            List<Account> yielding = new ArrayList<>();
+            for (HoldingContext holder = innermost; holder != null; holder = holder.enclosingHolder()) {
+                Account account = accountOf(holder);
+                if (account != null && account.yields() && !context.isCancelled()) {
+                    yielding.add(account);
+                }
+            }
+            yielding.sort(Comparator.comparingLong(account -> account.holder.pool().id()));
+            yieldDuring(() -> lendDuring(wait, innermost), yielding);
+        }
+
+        private @Nullable Account accountOf(HoldingContext holder) {
+            Account account = holder instanceof PermitContext permits ? permits.account() : null;
+            return account == null || account.loans() != PermitLoans.this ? null : account;
+        }
+
+        /** The recursion takes back the first account's permits first. */
+        private static void yieldDuring(TaskRunnable<RuntimeException> wait, List<Account> accounts) throws InterruptedException {
+            if (accounts.isEmpty()) {
+                wait.run();
+                return;
+            }
+            accounts.getLast().beginYield();
+            try {
+                yieldDuring(wait, accounts.subList(0, accounts.size() - 1));
+            } finally {
+                accounts.getLast().endYield();
+            }
         }
 
         /**
@@ -81,8 +129,8 @@ public final class PermitLoans {
                 wait.run();
                 return;
             }
-            Account lender = holder instanceof PermitContext permits ? permits.account() : null;
-            if (lender == null || lender.loans() != PermitLoans.this) {
+            Account lender = accountOf(holder);
+            if (lender == null || lender.yields()) {
                 lendDuring(wait, holder.enclosingHolder());
                 return;
             }
@@ -114,8 +162,13 @@ public final class PermitLoans {
         /** Null if the permits are the attempt's own. */
         private @Nullable Account lender;
 
+        /** Whether the permits are lent out, or a thread is taking them back from the pool. */
         private boolean lent;
+
         private boolean closed;
+
+        /** How many threads of the attempt have yielded the permits. */
+        private int yielders;
 
         private Account(Borrower part, PermitContext holder) {
             this.part = part;
@@ -164,6 +217,50 @@ public final class PermitLoans {
                 close();
                 lender = null;
                 closed = false;
+            }
+        }
+
+        private boolean yields() {
+            return part.ownPools.contains(holder.pool());
+        }
+
+        boolean isBesideCallPools() {
+            return yields() && !callLimits.permits().isEmpty();
+        }
+
+        private void beginYield() {
+            synchronized (PermitLoans.this) {
+                yielders++;
+                if (!lent) {
+                    holder.yieldIn(List.of());
+                }
+            }
+        }
+
+        private void endYield() throws InterruptedException {
+            boolean takesBack;
+            synchronized (PermitLoans.this) {
+                takesBack = --yielders == 0 && !lent && !closed;
+                lent |= takesBack;
+            }
+            if (!takesBack) {
+                reclaim();
+                return;
+            }
+            try {
+                holder.takeBack();
+            } finally {
+                synchronized (PermitLoans.this) {
+                    onRepaid();
+                    if (closed) {
+                        holder.returnToPool();
+                    } else if (yielders > 0) {
+                        holder.yieldIn(List.of());
+                    }
+                }
+            }
+            if (holder.isCancelled()) {
+                Waiter.throwIfCancelled(holder); // the part must not go on to use the resource without permits
             }
         }
 

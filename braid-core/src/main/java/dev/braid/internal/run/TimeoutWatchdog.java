@@ -58,20 +58,21 @@ final class TimeoutWatchdog extends Watchdog {
     @Override
     protected long check() {
         long start = host.nanoTime();
-        ExpiringAttempt next = null; // the attempt that expires next
+        long next = IDLE; // not the attempt that expires next, which may pause its timeout during the scan
         long maxCost = 0;
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             maxCost += MAX_NANOS_PER_WORKER;
             if (((TaskWorker) worker).innermostContext() instanceof ExpiringAttempt attempt) {
-                if (attempt.nanosLeft(start) <= 0) {
+                long left = attempt.nanosLeft(start);
+                if (left <= 0) {
                     attempt.expire();
-                } else if (next == null || attempt.nanosLeft(start) < next.nanosLeft(start)) {
-                    next = attempt;
+                } else {
+                    next = Math.min(next, left);
                 }
             }
         }
-        long end = host.nanoTime();
-        return next == null ? IDLE : Math.max(next.nanosLeft(end), PAUSE_FACTOR * Math.min(end - start, maxCost));
+        long elapsed = Math.max(0, host.nanoTime() - start);
+        return next == IDLE ? IDLE : Math.max(next - elapsed, PAUSE_FACTOR * Math.min(elapsed, maxCost));
     }
 
     /**

@@ -70,6 +70,11 @@ public final class UndeliveredResults {
         return plan.discardHandler() == DiscardHandler.NONE ? NONE : new UndeliveredResults(plan.discardHandler(), late);
     }
 
+    /** Returns this instance, or one that can track results with handlers of their own if this is {@link #NONE}. */
+    public UndeliveredResults orTracking() {
+        return this == NONE ? new UndeliveredResults(DiscardHandler.NONE, null) : this;
+    }
+
     public DiscardHandler handler() {
         return handler;
     }
@@ -92,8 +97,9 @@ public final class UndeliveredResults {
         add(value, handler);
     }
 
-    private void add(@Nullable Object value, DiscardHandler ofCaller) {
-        if (value == null || !handler.handles(value)) {
+    /** Like {@link #add(Object)}, for a result with a handler of its own. */
+    public void add(@Nullable Object value, DiscardHandler ofCaller) {
+        if (value == null || !ofCaller.handles(value)) {
             return;
         }
         try {

@@ -17,15 +17,15 @@ import java.util.Set;
 /**
  * Runs each step as soon as its dependencies have succeeded and one of four workers is free.
  *
- * <p>The permits and the timeout belong to the inner call, so a step uses neither while it waits for its dependencies. The outer policy is
- * unlimited, because waiting steps would occupy its slots. Each step must be listed after its dependencies, which rules out cycles.
+ * <p>A step uses neither its permit nor its timeout while it waits for its dependencies. The outer policy is unlimited, because waiting
+ * steps would occupy its slots. Each step must be listed after its dependencies, which rules out cycles.
  */
 public final class Build {
 
     /** A build step. Its action receives the results of its dependencies, in the order in which they are listed. */
     public record Step(String name, List<String> dependencies, TaskFunction<List<String>, String, IOException> action) {}
 
-    private static final Permits WORKERS = Permits.of(4);
+    private static final FanOut WORKERS = FanOut.unlimited().withPermits(Permits.of(4)).withTaskTimeout(ofMinutes(5));
 
     private Build() {}
 
@@ -36,15 +36,11 @@ public final class Build {
      */
     public static List<String> run(List<Step> steps) throws IOException, InterruptedException {
         requireTopologicalOrder(steps);
-        FanOut workers = FanOut.unlimited().withPermits(WORKERS).withTaskTimeout(ofMinutes(5));
         return FanOut.unlimited().parts(build -> {
             Map<String, Parts.Required<String>> parts = new LinkedHashMap<>();
             for (Step step : steps) {
                 var dependencies = step.dependencies().stream().map(parts::get).toList();
-                parts.put(step.name(), build.required(step.name(), () -> {
-                    List<String> inputs = resultsOf(dependencies); // waits for each dependency
-                    return workers.call(() -> step.action().apply(inputs));
-                }));
+                parts.put(step.name(), build.required(step.name(), WORKERS, () -> step.action().apply(resultsOf(dependencies))));
             }
             return resultsOf(parts.values());
         });

@@ -1,12 +1,11 @@
-package dev.braid.internal.executor;
+package dev.braid.internal.fanin;
 
-import dev.braid.internal.fanin.FanIn;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fan-in for a single task's nested run. It keeps the task's result even if the run is cancelled. Read only after the run is joined.
  */
-final class SingleResultFanIn<V extends @Nullable Object> extends FanIn<V, V> {
+public final class SingleResultFanIn<V extends @Nullable Object> extends FanIn<V, V> {
 
     private boolean hasResult;
     private @Nullable V result;
@@ -17,7 +16,7 @@ final class SingleResultFanIn<V extends @Nullable Object> extends FanIn<V, V> {
         hasResult = true;
     }
 
-    boolean hasResult() {
+    public boolean hasResult() {
         return hasResult;
     }
 

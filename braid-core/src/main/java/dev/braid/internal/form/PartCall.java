@@ -1,0 +1,92 @@
+package dev.braid.internal.form;
+
+import dev.braid.Outcome;
+import dev.braid.TaskCallable;
+import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptLayers;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.crew.ListSource;
+import dev.braid.internal.fanin.SingleResultFanIn;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.LateResults;
+import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.PartTask;
+import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.UndeliveredResults;
+import dev.braid.internal.run.Wrapper;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Applies a part's own policy, in a run that is nested in the part's fork. */
+final class PartCall<R extends @Nullable Object> {
+
+    private final PartFork<R> part;
+    private final ContextSnapshot snapshot;
+    private final RunPlan plan;
+
+    /** Written by the nested run's thread, and read after the part has finished. */
+    private int attempts;
+
+    private record Task(PartFork<?> part) implements PartTask, Wrapper {
+
+        @Override
+        public Object wrapped() {
+            return part.name();
+        }
+    }
+
+    /** Called by the thread that starts the part, because only that thread has the values that the part's policy propagates. */
+    PartCall(PartFork<R> part, RunPlan policy) {
+        this.part = part;
+        this.snapshot = ContextSnapshot.capture(policy);
+        this.plan = policy.with(snapshot.state()).withCostsOf(_ -> part.borrower());
+    }
+
+    DiscardHandler discardHandler() {
+        return plan.discardHandler();
+    }
+
+    /** Runs the attempts of {@code call}. Called by the part's fork. */
+    R run(TaskCallable<? extends R, ?> call) throws InterruptedException {
+        TaskWorker worker = TaskWorker.requireCurrent();
+        UndeliveredResults results = UndeliveredResults.of(plan, LateResults.of(plan));
+        boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
+        try {
+            ContextNode parent = worker.context();
+            var layered = AttemptLayers.<Task, R>wrapAll(_ -> call.call(), plan, snapshot, parent, results);
+            var fanIn = new SingleResultFanIn<R>();
+            var run = LocalRun.<Task, R, R>of(plan, "part", parent, new ListSource(List.of(new Task(part))), counting(layered), fanIn);
+            run.startAndFinish();
+            // A result that has passed the late check is kept (P6), as it would be without a nested run.
+            R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();
+            results.release();
+            return result;
+        } finally {
+            results.discardRest();
+            if (shielded) {
+                worker.unshield();
+            }
+        }
+    }
+
+    private TaskFunction<Task, R, Exception> counting(TaskFunction<? super Task, ? extends R, ?> layered) {
+        return task -> {
+            try {
+                return layered.apply(task);
+            } finally {
+                attempts = TaskWorker.requireCurrent().attempts();
+            }
+        };
+    }
+
+    /** Returns the fork's outcome with the nested run's number of attempts. */
+    Outcome<R> withAttempts(Outcome<R> outcome) {
+        return switch (outcome) {
+            case Outcome.Success<R>(var value, _) -> new Outcome.Success<>(value, attempts);
+            case Outcome.Failure<R>(var failure, _) -> new Outcome.Failure<>(failure, Math.max(1, attempts));
+            case Outcome.Cancelled<R>(var cause, var thrown, _) -> new Outcome.Cancelled<>(cause, thrown, attempts);
+        };
+    }
+}
