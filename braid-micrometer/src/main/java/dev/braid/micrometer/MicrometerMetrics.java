@@ -46,6 +46,8 @@ import java.util.function.Function;
  * <tr><td>{@code braid.task.stuck}</td><td>counter</td><td>Cancelled tasks still running after the grace period</td><td></td></tr>
  * <tr><td>{@code braid.stage.failures}</td><td>counter</td><td>Elements that failed in a pipeline stage without stopping it</td>
  *     <td>{@code braid.stage.name}, {@code error.type}</td></tr>
+ * <tr><td>{@code braid.part.missing}</td><td>counter</td><td>Optional parts that a response was served without</td>
+ *     <td>{@code braid.part.name}, {@code error.type}</td></tr>
  * <tr><td>{@code braid.run.duration}</td><td>timer</td><td>Run duration</td><td>{@code braid.run.end}, {@code error.type}</td></tr>
  * <tr><td>{@code braid.run.active}</td><td>gauge</td><td>Runs in progress</td><td></td></tr>
  * <tr><td>{@code braid.permit.usage}</td><td>gauge</td><td>Permits in use</td><td></td></tr>
@@ -65,6 +67,9 @@ import java.util.function.Function;
  * <li>Active tasks include those in backoff or waiting for permits or a rate limit. A whole pipeline is a run with one task.
  * <li>Wait time is measured as described in {@link dev.braid.Observer.Task}. Tasks that never start appear only in
  *     {@code braid.task.waiting}, until the run finishes.
+ * <li>A run that returns without some of its optional {@linkplain dev.braid.Parts parts} has {@code degraded} as its {@code braid.run.end},
+ *     and no error type. In {@code braid.part.name}, {@code *} replaces numbers. Each run name has at most 100 part names, and further
+ *     ones count as {@code _OTHER}. A part that was cancelled, for example at the run's deadline, has no error type.
  * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link dev.braid.Rate} skips are not
  *     counted.
  * <li>The first run with a given name initializes its counters, its task timers and the timer of {@code completed} runs to zero. Other run

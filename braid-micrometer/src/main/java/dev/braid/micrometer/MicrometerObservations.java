@@ -32,7 +32,8 @@ import java.util.function.Function;
  * <caption>Key values</caption>
  * <tr><th>Key</th><th>Observation</th><th>Cardinality</th><th>Value</th></tr>
  * <tr><td>{@code braid.run.name}</td><td>Both</td><td>Low</td><td>Policy name</td></tr>
- * <tr><td>{@code braid.run.end}</td><td>Run</td><td>Low</td><td>The run's {@link dev.braid.Observer.End} in lowercase</td></tr>
+ * <tr><td>{@code braid.run.end}</td><td>Run</td><td>Low</td><td>The run's {@link dev.braid.Observer.End} in lowercase, or
+ *     {@code degraded} if optional parts are missing</td></tr>
  * <tr><td>{@code braid.run.limit}</td><td>Run</td><td>High</td><td>Concurrency limit, if any</td></tr>
  * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}</td><td>Run</td><td>High</td><td>Task counts, including
  *     tasks without observations</td></tr>

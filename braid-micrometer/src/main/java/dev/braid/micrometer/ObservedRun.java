@@ -35,6 +35,9 @@ final class ObservedRun implements OfRun {
     /** The failed elements of a pipeline, by stage. */
     private final Map<String, Long> stageFailures = new ConcurrentHashMap<>();
 
+    /** Whether the call returns without an optional part; used only by the thread that finishes the run. */
+    private boolean degraded;
+
     private ObservedRun(ObservationRegistry registry, Run run, int observedTasks, Function<Throwable, String> errorTypes) {
         this.registry = registry;
         this.run = run;
@@ -73,13 +76,18 @@ final class ObservedRun implements OfRun {
     }
 
     @Override
+    public void partMissing(String part, Outcome<?> outcome) {
+        degraded = true;
+    }
+
+    @Override
     public void ended(Summary summary) {
         stageFailures.forEach((stage, count) -> observation.highCardinalityKeyValue("braid.stage.failures." + stage, count.toString()));
-        if (summary.end() == End.FAILED || summary.end() == End.DEADLINE_EXCEEDED) {
+        if (!degraded && (summary.end() == End.FAILED || summary.end() == End.DEADLINE_EXCEEDED)) {
             summary.cause().ifPresent(cause -> recordFailure(observation, cause));
         }
         observation
-                .lowCardinalityKeyValue("braid.run.end", summary.end().name().toLowerCase(Locale.ROOT))
+                .lowCardinalityKeyValue("braid.run.end", degraded ? "degraded" : summary.end().name().toLowerCase(Locale.ROOT))
                 .highCardinalityKeyValue("braid.run.tasks.succeeded", String.valueOf(summary.succeeded()))
                 .highCardinalityKeyValue("braid.run.tasks.failed", String.valueOf(summary.failed()))
                 .highCardinalityKeyValue("braid.run.tasks.cancelled", String.valueOf(summary.cancelled()))

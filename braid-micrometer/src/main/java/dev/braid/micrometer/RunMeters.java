@@ -1,8 +1,8 @@
 package dev.braid.micrometer;
 
-import dev.braid.Observer;
 import dev.braid.Observer.Summary;
 import dev.braid.Outcome;
+import dev.braid.internal.text.PartLabels;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,13 +32,16 @@ final class RunMeters {
             .toArray(Duration[]::new);
 
     private final MeterRegistry registry;
+    private final String name;
     private final Tags tags;
+    private final PartLabels partLabels = new PartLabels();
 
     private final Timer succeeded;
     private final Timer cancelled;
     private final ConcurrentMap<String, Timer> failed = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Timer> exhausted = new ConcurrentHashMap<>();
     private final ConcurrentMap<StageFailure, Counter> stageFailures = new ConcurrentHashMap<>();
+    private final ConcurrentMap<MissingPart, Counter> missingParts = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Counter> retries = new ConcurrentHashMap<>();
     private final ConcurrentMap<RunEnd, Timer> runDurations = new ConcurrentHashMap<>();
 
@@ -52,6 +55,7 @@ final class RunMeters {
 
     private RunMeters(MeterRegistry registry, String name) {
         this.registry = registry;
+        this.name = name;
         this.tags = Tags.of("braid.run.name", name);
         this.succeeded = taskDuration("success", NONE);
         this.cancelled = taskDuration("cancelled", NONE);
@@ -63,13 +67,15 @@ final class RunMeters {
         this.stuck = counter("braid.task.stuck", "Cancelled tasks still running after the grace period", tags);
         this.runsActive = gauge("braid.run.active", "Runs in progress");
         retries(NONE); // registered at zero, as the other counters are: a series that begins at one shows no increase
-        getOrCreate(new RunEnd(Observer.End.COMPLETED, NONE), runDurations, this::runDuration);
+        getOrCreate(new RunEnd("completed", NONE), runDurations, this::runDuration);
     }
 
     /** How a run ended, and the type of its error or {@link #NONE}. */
-    private record RunEnd(Observer.End end, String errorType) {}
+    private record RunEnd(String end, String errorType) {}
 
     private record StageFailure(String stage, String errorType) {}
+
+    private record MissingPart(String label, String errorType) {}
 
     static RunMeters register(MeterRegistry registry, String name) {
         return new RunMeters(registry, name);
@@ -96,6 +102,15 @@ final class RunMeters {
                 tags.and("braid.stage.name", stage, "error.type", errorType)));
     }
 
+    Counter missingParts(String part, Outcome<?> outcome, Function<Throwable, String> errorTypes) {
+        String label = partLabels.of(name, part);
+        String errorType = outcome instanceof Outcome.Failure<?>(var exception, _) ? errorTypes.apply(exception) : NONE;
+        return getOrCreate(new MissingPart(label, errorType), missingParts, _ -> counter(
+                "braid.part.missing",
+                "Optional parts that a response was served without",
+                tags.and("braid.part.name", label, "error.type", errorType)));
+    }
+
     Counter retries(Outcome<?> attempt, Function<Throwable, String> errorTypes) {
         String errorType = attempt instanceof Outcome.Failure<?>(var exception, _) ? errorTypes.apply(exception) : NONE;
         return retries(errorType);
@@ -113,7 +128,11 @@ final class RunMeters {
             case FAILED, DEADLINE_EXCEEDED -> errorTypes.apply(summary.cause().orElseThrow());
             case COMPLETED, SATISFIED, INTERRUPTED, CANCELLED -> NONE;
         };
-        return getOrCreate(new RunEnd(summary.end(), errorType), runDurations, this::runDuration);
+        return getOrCreate(new RunEnd(summary.end().name().toLowerCase(Locale.ROOT), errorType), runDurations, this::runDuration);
+    }
+
+    Timer degradedRunDuration() {
+        return getOrCreate(new RunEnd("degraded", NONE), runDurations, this::runDuration);
     }
 
     private static <K, M> M getOrCreate(K key, ConcurrentMap<K, M> meters, Function<K, M> factory) {
@@ -136,8 +155,7 @@ final class RunMeters {
     }
 
     private Timer runDuration(RunEnd runEnd) {
-        String end = runEnd.end().name().toLowerCase(Locale.ROOT);
-        return timer("braid.run.duration", "Run duration", tags.and("braid.run.end", end, "error.type", runEnd.errorType()));
+        return timer("braid.run.duration", "Run duration", tags.and("braid.run.end", runEnd.end(), "error.type", runEnd.errorType()));
     }
 
     private Timer timer(String metric, String description, Tags all) {

@@ -27,6 +27,9 @@ final class RunMetrics implements OfRun {
      */
     private volatile boolean waitingCounted;
 
+    /** Whether the call returns without an optional part; used only by the thread that finishes the run. */
+    private boolean degraded;
+
     private RunMetrics(RunMeters meters, Run run, Function<Throwable, String> errorTypes) {
         this.meters = meters;
         this.errorTypes = errorTypes;
@@ -61,12 +64,18 @@ final class RunMetrics implements OfRun {
     }
 
     @Override
+    public void partMissing(String part, Outcome<?> outcome) {
+        degraded = true;
+        meters.missingParts(part, outcome, errorTypes).increment();
+    }
+
+    @Override
     public void ended(Summary summary) {
         if (waitingCounted) {
             summary.notStarted().ifPresent(tasks -> meters.waiting.add(-tasks));
         }
         meters.runsActive.decrement();
-        meters.runDuration(summary, errorTypes).record(summary.elapsed());
+        (degraded ? meters.degradedRunDuration() : meters.runDuration(summary, errorTypes)).record(summary.elapsed());
     }
 
     /** Measures one task. */

@@ -1,5 +1,6 @@
 package dev.braid.opentelemetry;
 
+import dev.braid.internal.text.PartLabels;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.LongCounter;
@@ -23,6 +24,8 @@ record Instruments(
         LongCounter hedges,
         LongCounter tasksStuck,
         LongCounter stageFailures,
+        LongCounter missingParts,
+        PartLabels partLabels,
         DoubleHistogram runDuration,
         LongUpDownCounter runsActive,
         ObservableLongMeasurement permitUsage,
@@ -33,6 +36,7 @@ record Instruments(
         ObservableLongMeasurement rateLimit) {
 
     static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("braid.hedge.won");
+    static final AttributeKey<String> PART_NAME = AttributeKey.stringKey("braid.part.name");
     static final AttributeKey<String> PERMIT_NAME = AttributeKey.stringKey("braid.permit.name");
     static final AttributeKey<String> RATE_NAME = AttributeKey.stringKey("braid.rate.name");
 
@@ -49,6 +53,8 @@ record Instruments(
                 counter(meter, "braid.task.hedges", "{hedge}", "Finished hedge attempts").build(),
                 counter(meter, "braid.task.stuck", "{task}", "Cancelled tasks still running after the grace period").build(),
                 counter(meter, "braid.stage.failures", "{element}", "Elements that failed in a pipeline stage without stopping it").build(),
+                counter(meter, "braid.part.missing", "{part}", "Optional parts that a response was served without").build(),
+                new PartLabels(),
                 seconds(meter, "braid.run.duration", "Run duration"),
                 upDown(meter, "braid.run.active", "{run}", "Runs in progress").build(),
                 upDown(meter, "braid.permit.usage", "{permit}", "Permits in use").buildObserver(),

@@ -1,6 +1,7 @@
 package dev.braid.opentelemetry;
 
 import static dev.braid.opentelemetry.Instruments.HEDGE_WON;
+import static dev.braid.opentelemetry.Instruments.PART_NAME;
 import static dev.braid.opentelemetry.SpanNames.ERROR_TYPE;
 import static dev.braid.opentelemetry.SpanNames.RUN_END;
 import static dev.braid.opentelemetry.SpanNames.RUN_NAME;
@@ -41,6 +42,9 @@ final class RunMetrics implements OfRun {
     private final Attributes attributes;
     private final Attributes succeeded;
     private final Attributes cancelled;
+
+    /** Whether the call returns without an optional part; used only by the thread that finishes the run. */
+    private boolean degraded;
 
     private RunMetrics(Instruments instruments, Run run, Function<Throwable, String> errorTypes) {
         this.instruments = instruments;
@@ -102,6 +106,13 @@ final class RunMetrics implements OfRun {
     }
 
     @Override
+    public void partMissing(String part, Outcome<?> outcome) {
+        degraded = true;
+        String label = instruments.partLabels().of(run.name(), part);
+        instruments.missingParts().add(1, failureAttributes(outcome).toBuilder().put(PART_NAME, label).build());
+    }
+
+    @Override
     public void ended(Summary summary) {
         try {
             if (waitingCounted) {
@@ -114,6 +125,9 @@ final class RunMetrics implements OfRun {
     }
 
     private Attributes runAttributes(Summary summary) {
+        if (degraded) {
+            return Attributes.of(RUN_NAME, run.name(), RUN_END, "degraded");
+        }
         String end = summary.end().name().toLowerCase(Locale.ROOT);
         return switch (summary.end()) {
             case FAILED, DEADLINE_EXCEEDED ->
@@ -131,8 +145,8 @@ final class RunMetrics implements OfRun {
         };
     }
 
-    private Attributes retryAttributes(Outcome<?> attempt) {
-        return attempt instanceof Outcome.Failure<?>(var exception, _)
+    private Attributes failureAttributes(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Failure<?>(var exception, _)
                 ? Attributes.of(RUN_NAME, run.name(), ERROR_TYPE, errorTypes.apply(exception))
                 : attributes;
     }
@@ -177,7 +191,7 @@ final class RunMetrics implements OfRun {
 
         @Override
         public void retried(Outcome<?> attempt, Duration backOff) {
-            instruments.retries().add(1, retryAttributes(attempt));
+            instruments.retries().add(1, failureAttributes(attempt));
         }
 
         @Override

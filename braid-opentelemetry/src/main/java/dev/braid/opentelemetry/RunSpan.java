@@ -5,6 +5,7 @@ import dev.braid.Observer.Attempt;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
+import dev.braid.Outcome;
 import dev.braid.Propagator;
 import dev.braid.RetriesExhaustedException;
 import io.opentelemetry.api.logs.Severity;
@@ -42,6 +43,9 @@ final class RunSpan implements Observer.OfRun {
 
     /** Whether the call returns a partial result; used only by the thread that finishes the run. */
     private boolean partial;
+
+    /** Whether the call returns without an optional part; used only by the thread that finishes the run. */
+    private boolean degraded;
 
     private RunSpan(Tracing tracing, Run run, Context caller, Function<Throwable, String> errorTypes) {
         this.tracing = tracing;
@@ -130,6 +134,11 @@ final class RunSpan implements Observer.OfRun {
     }
 
     @Override
+    public void partMissing(String part, Outcome<?> outcome) {
+        degraded = true;
+    }
+
+    @Override
     public void ended(Summary summary) {
         long now = clock.now();
         try {
@@ -149,7 +158,7 @@ final class RunSpan implements Observer.OfRun {
         span.setAttribute(SpanNames.CANCELLED, summary.cancelled());
         summary.notStarted().ifPresent(tasks -> span.setAttribute(SpanNames.NOT_STARTED, tasks));
         span.setAttribute(SpanNames.WITH_SPAN, taskSpans.get());
-        span.setAttribute(SpanNames.RUN_END, summary.end().name().toLowerCase(Locale.ROOT));
+        span.setAttribute(SpanNames.RUN_END, degraded ? "degraded" : summary.end().name().toLowerCase(Locale.ROOT));
         summary.cause().ifPresent(cause -> {
             switch (summary.end()) {
                 case FAILED, DEADLINE_EXCEEDED -> {

@@ -19,7 +19,8 @@
  * <tr><td>{@code braid.stage.failures.NAME}</td><td>Pipeline</td><td>Number of failed elements in the stage {@code NAME}</td></tr>
  * <tr><td>{@code braid.run.tasks.traced}</td><td>Run</td><td>Number of tasks with spans</td></tr>
  * <tr><td>{@code braid.run.end}</td><td>Run</td><td>{@code completed}, {@code satisfied} (had enough results), {@code failed},
- *     {@code deadline_exceeded}, {@code interrupted} or {@code cancelled} (externally)</td></tr>
+ *     {@code degraded} (returned without optional parts), {@code deadline_exceeded}, {@code interrupted} or {@code cancelled}
+ *     (externally)</td></tr>
  * <tr><td>{@code code.function.name}, {@code code.file.path}, {@code code.line.number}</td><td>Run</td><td>Call site</td></tr>
  * <tr><td>{@code braid.task.index}</td><td>Task</td><td>Zero-based index</td></tr>
  * <tr><td>{@code braid.task.wait}</td><td>Task</td><td>Seconds spent waiting to start</td></tr>
