@@ -37,6 +37,7 @@
  * <li>An unfinished, unclosed stream was garbage-collected, and its tasks were cancelled. Further leaks with the same run name are
  *     summarized once a minute.
  * <li>A task threw an {@code Error} that the call did not propagate.
+ * <li>An optional {@linkplain dev.braid.Parts part} failed, and nothing checked its outcome (logged at most once a minute).
  * <li>An {@code onCancel} action, a retry listener or a handler for discarded results threw.
  * <li>A pipeline failed after its terminal signal, or its subscriber threw.
  * <li>A key function returned a {@code byte[]}, which is compared by identity (logged once per function).

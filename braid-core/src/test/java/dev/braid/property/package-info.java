@@ -17,6 +17,8 @@
  * <p>{@code RandomTreesTest} repeats these steps for many seeds. Regression tests such as {@code CancellationRaceTest} use fixed trees.
  * Violations do not stop a tree, so a failure shows all violations.
  *
+ * <p>{@code RandomPartsTest} generates graphs instead of trees, because the parts of a page can wait for each other.
+ *
  * <p>One run in five is a scope, whose block and tasks fork, join, cancel, sleep, start other runs and throw. One run in three has options
  * that affect attempts. All runs in a tree share one {@code Permits}, one {@code Rate} and one {@code RetryBudget}.
  *
