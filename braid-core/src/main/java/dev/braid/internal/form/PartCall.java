@@ -58,6 +58,7 @@ final class PartCall<R extends @Nullable Object> {
             var layered = AttemptLayers.<Task, R>wrapAll(_ -> call.call(), plan, snapshot, parent, results);
             var fanIn = new SingleResultFanIn<R>();
             var run = LocalRun.<Task, R, R>of(plan, "part", parent, new ListSource(List.of(new Task(part))), counting(layered), fanIn);
+            run.drainer().follow(worker.drain());
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.
             R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();

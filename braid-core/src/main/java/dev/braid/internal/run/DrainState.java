@@ -9,6 +9,9 @@ public interface DrainState {
 
     boolean isDraining();
 
+    /** Returns why the run is draining, or null. */
+    @Nullable Throwable cause();
+
     /** Returns whether the task with this index must not start its first attempt. */
     boolean stops(long index);
 

@@ -37,6 +37,9 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
     /** Null unless the run is a parallel stage that can drain; written before the run starts. */
     private @Nullable DrainableStage stage;
 
+    /** Null unless the run executes the attempts of another run's task; written before the run starts. */
+    private @Nullable DrainState followed;
+
     /** Whether the run is set up; written by the thread that starts it, before that thread checks for a request. */
     private volatile boolean acceptsRequests;
 
@@ -65,7 +68,7 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
     /** How many checks in a row have found no running task; used by the timer thread. */
     private int idleChecks;
 
-    /** Keeps a stage listening to its pipeline; written before the first task starts. */
+    /** Keeps the run listening to its pipeline or the run that it follows; written before the first task starts. */
     private Context.@Nullable Registration link;
 
     Drainer(RunContext context, RunProgress progress, UnstartedTasks unstarted) {
@@ -83,11 +86,19 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
         stage = ofRun;
     }
 
+    /** Makes this run drain with {@code outer}, because it runs the attempts of one of that run's tasks. Called before the run starts. */
+    public void follow(DrainState outer) {
+        followed = outer;
+    }
+
     /** Called just before the crew starts. */
     void onRunStarting() {
         DrainableStage own = stage;
+        DrainState outer = followed;
         if (own != null) {
             link = own.pipeline().signal().onCancelled(() -> drainWithPipeline(own));
+        } else if (outer != null) {
+            link = outer.onDrain(() -> start(Objects.requireNonNull(outer.cause())));
         } else if (context.hasCancellableParent() && (context.pipeline() != null || !context.live().isBackground())) {
             acceptsRequests = true; // an executor's tasks were accepted one by one, and shutdown() already drains it
             Throwable requested = DrainRequests.causeFor(context);
@@ -205,6 +216,7 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
         return cause != null;
     }
 
+    @Override
     public @Nullable Throwable cause() {
         return cause;
     }
@@ -229,7 +241,7 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
 
     @Override
     public Context.@Nullable Registration onDrain(Runnable action) {
-        if (!acceptsRequests && stage == null && !progress.plan().failures().drains()) {
+        if (!acceptsRequests && link == null && !progress.plan().failures().drains()) {
             return null;
         }
         DrainSignal listeners;

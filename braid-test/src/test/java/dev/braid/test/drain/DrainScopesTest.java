@@ -10,6 +10,8 @@ import dev.braid.CompletionQueue;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Rate;
+import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.channel.Channel;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -129,6 +131,22 @@ class DrainScopesTest {
 
         assertThat(ofAll.finished).containsExactly(0);
         assertThat(ofParts.finished).containsExactly(0);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void the_retries_and_waits_of_a_part_s_own_policy_are_drained() {
+        var batch = new Batch();
+        FanOut retrying = THREE.withRetry(Retry.times(1).backoff(ofSeconds(5)));
+        FanOut paced = THREE.withRate(Rate.of(1, ofSeconds(5)));
+
+        assertThatThrownBy(() -> batch.drain(() -> THREE.parts(page -> {
+            page.optional("retried", retrying, () -> batch.failAtOne(1));
+            page.required("one", paced, () -> batch.work(0));
+            return page.required("other", paced, () -> batch.work(0)).get();
+        }))).isInstanceOf(CancelledException.class);
+
+        assertThat(batch.started).containsExactlyInAnyOrder(0, 1);
+        assertThat(batch.finished).containsExactly(0);
     }
 
     @VirtualTimeTest(schedules = 20)
