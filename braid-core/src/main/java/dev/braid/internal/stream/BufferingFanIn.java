@@ -30,7 +30,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     private static final int MAX_SPIN_RESULTS = 1 << 8;
 
     private static final int MAX_SPIN_NANOS = 30_000;
-    private static final int CHECK_NANOS_PER_RESULT = 300;
+    private static final int CHECK_NANOS_PER_RESULT = 100;
     private static final int MAX_CHECK_NANOS = 2_500;
 
     private final ResultRing ring;
