@@ -55,6 +55,9 @@ public final class Training {
             "run -X echo {} x{}",
             "run -n 1 -I % echo %",
             "run -n 2 --split-words echo",
+            "run --csv echo",
+            "run --colsep , echo {1}",
+            "run --pipe cat",
             "run --help",
             "run --no-such-option",
             "--version");
@@ -74,7 +77,7 @@ public final class Training {
             Main.run(new ArrayList<>(words), console("a\nb c\n", true));
         }
         Main.run(Stream.of("run", "-j1", "-X", "printf", "%999s").map(Bytes::of).toList(), console("x\n".repeat(JOB_COUNT), false));
-        runWithJobLog();
+        runWithFiles();
         CommandLine.arguments(args);
         if (args.length > 0 && args[0].equals("cluster")) {
             // Loads the classes that read a secret. A dry run never connects.
@@ -84,20 +87,28 @@ public final class Training {
         }
     }
 
-    private static void runWithJobLog() {
+    private static void runWithFiles() {
         Bytes directory;
         try {
             directory = Folder.createTemporary(Bytes.of("/tmp"), "braid-");
         } catch (IOException e) {
-            return; // harmless: runs with a job log just start more slowly
+            return; // harmless: runs with --joblog or --results just start more slowly
         }
         String log = directory.text() + "/log";
         for (String lines : List.of("a\n", "a\nb\n")) {
             Main.run(Stream.of("run", "--joblog", log, "--resume", "true").map(Bytes::of).toList(), console(lines, false));
         }
-        Main.run(Stream.of("run", "--joblog", log, "true").map(Bytes::of).toList(), console("a\n", false));
-        Folder.files(directory).forEach(file -> FdFile.delete(new Bytes(directory.latin1() + "/" + file)));
-        Folder.delete(directory);
+        String results = directory.text() + "/results";
+        for (int i = 0; i < 2; i++) { // the second run moves the first one's output aside
+            Main.run(Stream.of("run", "--joblog", log, "--results", results, "true").map(Bytes::of).toList(), console("a\n", false));
+        }
+        deleteTree(directory);
+    }
+
+    private static void deleteTree(Bytes path) {
+        Folder.files(path).forEach(name -> deleteTree(new Bytes(path.latin1() + "/" + name)));
+        FdFile.delete(path);
+        Folder.delete(path);
     }
 
     private static Console console(String lines, boolean isTerminal) {

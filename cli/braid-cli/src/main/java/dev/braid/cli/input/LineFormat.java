@@ -23,6 +23,9 @@ public sealed interface LineFormat {
     /** Returns a source for a fixed list of lines. */
     JobSource read(List<Bytes> lines, Header header, Consumer<String> warn);
 
+    /** Returns what ends a line of the input. */
+    Separator separator();
+
     /** Each line is one argument. */
     record Whole(Separator separator) implements LineFormat {
 
@@ -90,6 +93,11 @@ public sealed interface LineFormat {
 
         public Table(Optional<CsvSyntax> syntax) {
             this(syntax, false);
+        }
+
+        @Override
+        public Separator separator() {
+            return Separator.NEWLINE;
         }
 
         @Override

@@ -117,11 +117,7 @@ public record Sources(
 
     /** Returns what the input consists of, as far as the end of a pipe is concerned. */
     public PipeGuard.Records records() {
-        Separator separator = switch (format) {
-            case LineFormat.Whole whole -> whole.separator();
-            case LineFormat.Columns columns -> columns.separator();
-            case LineFormat.Table _ -> Separator.NEWLINE;
-        };
+        Separator separator = format.separator();
         boolean hasLines = blocks.isEmpty() && (separator.character() == '\n' || separator.character() == '\0');
         return hasLines ? PipeGuard.Records.LINES : PipeGuard.Records.OTHER;
     }

@@ -70,8 +70,10 @@ final class JobReader {
     }
 
     /** Returns the jobs to run, excluding any that an earlier run completed. Must be called only once. */
-    Input jobs(List<Bytes> arguments, ArgumentLimit limit, IntSupplier slots) throws UsageException {
-        JobSource all = grouping.formsBatches() ? new BatchSource(inputs, grouping, command, limit, slots, files.loggedBatches()) : inputs;
+    Input jobs(List<Bytes> arguments, JobCommand.Location location, IntSupplier slots) throws UsageException {
+        JobSource all = grouping.formsBatches()
+                ? new BatchSource(inputs, grouping, command, ArgumentLimit.of(location), slots, files.loggedBatches())
+                : inputs;
         boolean hasBlocks = options.sources().blocks().isPresent();
         // If jobs would share an output file, read the second job before starting the first, so that the run fails before the file is
         // overwritten. Blocks are an exception, because the second block may not fit in memory until the first job has finished.

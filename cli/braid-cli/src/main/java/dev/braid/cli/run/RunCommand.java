@@ -108,7 +108,7 @@ public final class RunCommand {
             try (RecordFiles files = RecordFiles.open(options, command, screen);
                     PipeGuard pipes = new PipeGuard(options.sources().records(), signal, System::nanoTime)) {
                 var reader = new JobReader(options, command, files, console, pipes, text -> screen.printError("braid run: " + text));
-                try (Input input = reader.jobs(arguments, ArgumentLimit.of(location()), () -> slots)) {
+                try (Input input = reader.jobs(arguments, location(), () -> slots)) {
                     return options.isDryRun() ? dryRun(command, input, files) : run(command, reader, input, files);
                 }
             }

@@ -121,8 +121,11 @@ final class ValueRules {
                     .filter(i -> i == 0 || !arguments.get(i - 1).matches("-[ers]*[dip]"))
                     .forEach(i -> addName(arguments.get(i)));
             case "mapfile", "readarray", "unset", "wait" -> arguments.forEach(this::addName);
-            case String name when SimpleCommand.DECLARATIONS.contains(name) -> addDeclaration(arguments);
-            default -> {}
+            default -> {
+                if (SimpleCommand.DECLARATIONS.contains(command.name())) { // a guarded case would be linked at every startup
+                    addDeclaration(arguments);
+                }
+            }
         }
     }
 
