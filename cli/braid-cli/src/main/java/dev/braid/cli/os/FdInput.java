@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -84,6 +85,17 @@ public final class FdInput extends InputStream {
             MemorySegment.copy(buffer, JAVA_BYTE, 0, bytes, from, count);
             return count == 0 ? -1 : count;
         }
+    }
+
+    /** Copies in larger pieces than the inherited method, because each read allocates native memory. */
+    @Override
+    public long transferTo(OutputStream out) throws IOException {
+        byte[] buffer = new byte[CHUNK_BYTES];
+        long total = 0;
+        for (int count; (count = read(buffer)) >= 0; total += count) {
+            out.write(buffer, 0, count);
+        }
+        return total;
     }
 
     /** Returns up to {@code length} bytes of a regular file, without changing the position for {@link #read}. */

@@ -41,12 +41,19 @@ public final class FdOutput extends OutputStream {
     private volatile boolean hasGivenUp;
 
     public FdOutput(int fd) {
-        this(fd, PIPE_BUF);
+        this(fd, isSeekable(fd) ? Integer.MAX_VALUE : PIPE_BUF);
     }
 
     private FdOutput(int fd, int pieceBytes) {
         this.fd = fd;
         this.pieceBytes = pieceBytes;
+    }
+
+    /** Returns true for a file or {@code /dev/null}, which never wait for a reader. */
+    private static boolean isSeekable(int fd) {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).seekForward(fd, 0) >= 0;
+        }
     }
 
     /** Returns a stream for the write end of a pipe, and makes the descriptor non-blocking. No other process may share it. */
