@@ -17,8 +17,8 @@ import java.util.List;
  */
 public final class CallerEnvironment {
 
-    /** A constant, so that the training run, which restores nothing, still adds the arena's classes to the startup cache. */
-    private static final Arena PERMANENT = Arena.global();
+    /** A constant, because the environment must never be freed. */
+    private static final StringArray PERMANENT = new StringArray();
 
     private CallerEnvironment() {}
 
@@ -35,7 +35,7 @@ public final class CallerEnvironment {
                 Arena arena = Arena.ofConfined()) {
             List<Bytes> entries = NativeStrings.split(pipe.readAllBytes());
             new Libc(arena).waitpid(writerPid(entries), MemorySegment.NULL, 0);
-            Libc.setEnvironment(NativeStrings.array(PERMANENT, entries.subList(0, entries.size() - 1)));
+            Libc.setEnvironment(PERMANENT.set(entries.subList(0, entries.size() - 1)));
         }
     }
 

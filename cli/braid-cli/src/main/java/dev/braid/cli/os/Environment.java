@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Environment variables as bytes. */
@@ -22,10 +23,11 @@ public final class Environment {
      * Pointers to the variables that a child inherits unchanged. They can be cached because all children override the same variables, and
      * this process does not modify its environment while it has children.
      */
-    private record UnchangedVariables(Set<String> changedNames, List<Long> pointers) {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record UnchangedVariables(Set<String> changedNames, long[] pointers) {}
 
     /** A cache, written by any thread that computes it; a race only repeats the computation. */
-    private static volatile UnchangedVariables latestUnchanged = new UnchangedVariables(Set.of(""), List.of());
+    private static volatile UnchangedVariables latestUnchanged = new UnchangedVariables(Set.of(""), new long[0]);
 
     private Environment() {}
 
@@ -34,44 +36,37 @@ public final class Environment {
         return Libc.environment();
     }
 
-    /** Returns a C {@code envp} array that holds only the named variable, or nothing if that variable is unset or empty. */
-    public static MemorySegment only(String name, Arena arena) {
+    /** Fills {@code envp} with only the named variable, or nothing if that variable is unset or empty. Returns its address. */
+    public static long only(String name, StringArray envp) {
         String value = get(name).latin1();
-        return NativeStrings.array(arena, value.isEmpty() ? List.of() : List.of(new Bytes(name + "=" + value)));
+        return envp.set(value.isEmpty() ? List.of() : List.of(new Bytes(name + "=" + value)));
     }
 
     /**
-     * Returns a C {@code envp} array that holds this process's environment with {@code changes} applied. Unchanged variables keep their
+     * Fills {@code envp} with this process's environment and the {@code changes}, and returns its address. Unchanged variables keep their
      * original pointers, so their bytes are preserved exactly.
      *
      * @param changes the new values, keyed by name; an empty value removes the variable
-     * @param arena determines how long the result is valid
      */
-    public static MemorySegment withChanges(Map<String, String> changes, Arena arena) {
+    public static long withChanges(Map<String, String> changes, StringArray envp) {
         UnchangedVariables unchanged = latestUnchanged;
         if (!unchanged.changedNames().equals(changes.keySet())) {
             unchanged = new UnchangedVariables(Set.copyOf(changes.keySet()), findUnchanged(changes.keySet()));
             latestUnchanged = unchanged;
         }
-        // The extra element is the terminating null pointer.
-        MemorySegment pointers = arena.allocate(JAVA_LONG, unchanged.pointers().size() + changes.size() + 1L);
-        int count = 0;
-        for (long pointer : unchanged.pointers()) {
-            pointers.setAtIndex(JAVA_LONG, count++, pointer);
-        }
-        for (Map.Entry<String, String> change : changes.entrySet()) {
-            if (!change.getValue().isEmpty()) {
-                Bytes variable = Bytes.of(change.getKey() + "=" + change.getValue());
-                pointers.setAtIndex(JAVA_LONG, count++, NativeStrings.of(arena, variable).address());
+        List<Bytes> changed = new ArrayList<>();
+        changes.forEach((name, value) -> {
+            if (!value.isEmpty()) {
+                changed.add(Bytes.of(name + "=" + value));
             }
-        }
-        return pointers;
+        });
+        return envp.set(unchanged.pointers(), changed);
     }
 
     @SuppressWarnings("restricted")
-    private static List<Long> findUnchanged(Set<String> changed) {
+    private static long[] findUnchanged(Set<String> changed) {
         List<byte[]> prefixes = changed.stream().map(name -> Bytes.of(name + "=").toArray()).toList();
-        List<Long> pointers = new ArrayList<>();
+        LongStream.Builder pointers = LongStream.builder();
         MemorySegment all = MemorySegment.ofAddress(address()).reinterpret(Long.MAX_VALUE);
         for (long at = 0; address() != 0 && all.get(JAVA_LONG, at) != 0; at += Long.BYTES) {
             MemorySegment variable = MemorySegment.ofAddress(all.get(JAVA_LONG, at)).reinterpret(Long.MAX_VALUE);
@@ -79,7 +74,7 @@ public final class Environment {
                 pointers.add(variable.address());
             }
         }
-        return pointers;
+        return pointers.build().toArray();
     }
 
     /** Returns whether a C string starts with {@code prefix}. Never reads past the terminating NUL. */
@@ -114,8 +109,8 @@ public final class Environment {
 
     @SuppressWarnings("restricted")
     private static Stream<String> variables() {
-        return findUnchanged(Set.of()).stream()
-                .map(pointer -> MemorySegment.ofAddress(pointer).reinterpret(MAX_VALUE_BYTES))
+        return LongStream.of(findUnchanged(Set.of()))
+                .mapToObj(pointer -> MemorySegment.ofAddress(pointer).reinterpret(MAX_VALUE_BYTES))
                 .map(variable -> read(variable).latin1());
     }
 

@@ -1,7 +1,6 @@
 package dev.braid.cli.os;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.braid.cli.text.Bytes;
 import java.lang.foreign.Arena;
@@ -20,21 +19,6 @@ public final class NativeStrings {
         MemorySegment terminated = arena.allocate(bytes.length + 1L);
         MemorySegment.copy(bytes, 0, terminated, JAVA_BYTE, 0, bytes.length);
         return terminated;
-    }
-
-    /** Returns a null-terminated array of pointers to the strings. Copies them all at once, which is faster during startup. */
-    static MemorySegment array(Arena arena, List<Bytes> strings) {
-        var text = new StringBuilder();
-        for (Bytes string : strings) {
-            text.append(string.latin1()).append('\0');
-        }
-        long address = of(arena, new Bytes(text.toString())).address();
-        long[] pointers = new long[strings.size() + 1];
-        for (int i = 0; i < strings.size(); i++) {
-            pointers[i] = address;
-            address += strings.get(i).latin1().length() + 1;
-        }
-        return arena.allocateFrom(JAVA_LONG, pointers);
     }
 
     /** Splits consecutive NUL-terminated strings. Ignores any bytes after the last NUL. */

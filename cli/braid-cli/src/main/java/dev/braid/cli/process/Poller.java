@@ -1,9 +1,7 @@
 package dev.braid.cli.process;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
-import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
-
 import dev.braid.cli.os.Libc;
+import dev.braid.cli.os.NativeBuffer;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Map;
@@ -57,13 +55,13 @@ final class Poller implements AutoCloseable {
     private void pollUntilClosed(int watched) {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
-            MemorySegment events = arena.allocate((long) MAX_EVENTS * EVENT_SIZE, 8);
+            NativeBuffer events = NativeBuffer.allocate(MAX_EVENTS * EVENT_SIZE);
             boolean open = true;
             while (open) {
-                int count = libc.epollWait(epoll, events, MAX_EVENTS, -1);
+                int count = libc.epollWait(epoll, events.segment(), MAX_EVENTS, -1);
                 for (int i = 0; i < count; i++) {
-                    int kinds = events.get(JAVA_INT_UNALIGNED, (long) i * EVENT_SIZE);
-                    long id = events.get(JAVA_LONG_UNALIGNED, (long) i * EVENT_SIZE + DATA_OFFSET);
+                    int kinds = events.view().getInt(i * EVENT_SIZE);
+                    long id = events.view().getLong(i * EVENT_SIZE + DATA_OFFSET);
                     if (kinds != HANG_UP_ONLY || id == CLOSE_ID) {
                         wake(id);
                     }
@@ -124,10 +122,8 @@ final class Poller implements AutoCloseable {
     }
 
     private static MemorySegment event(Workspace workspace, int events, long id) {
-        MemorySegment event = workspace.event();
-        event.set(JAVA_INT_UNALIGNED, 0, events);
-        event.set(JAVA_LONG_UNALIGNED, DATA_OFFSET, id);
-        return event;
+        workspace.event().view().putInt(0, events).putLong(DATA_OFFSET, id);
+        return workspace.event().segment();
     }
 
     /** Stops the polling thread, which closes its descriptors as it exits. */

@@ -1,9 +1,8 @@
 package dev.braid.cli.process;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
+import dev.braid.cli.os.NativeBuffer;
 import dev.braid.cli.os.SharedMemory;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +41,7 @@ final class SessionTable implements AutoCloseable {
     private final String prefix;
     private final SharedMemory memory = new SharedMemory("braid-sessions", MAX_ENTRIES * ENTRY_BYTES);
     private final AtomicInteger serials = new AtomicInteger();
-    private final Queue<MemorySegment> free = new ConcurrentLinkedQueue<>();
+    private final Queue<ByteBuffer> free = new ConcurrentLinkedQueue<>();
 
     /** @param pid the PID of this process */
     SessionTable(int pid) {
@@ -56,10 +55,10 @@ final class SessionTable implements AutoCloseable {
 
     /** Adds an entry for a child that is about to start. */
     Entry add() {
-        MemorySegment line = free.poll();
+        ByteBuffer line = free.poll();
         if (line == null) {
-            line = memory.extend(ENTRY_BYTES);
-            line.set(JAVA_LONG, WORD_BYTES, NO_PID);
+            line = NativeBuffer.of(memory.extend(ENTRY_BYTES)).view();
+            line.putLong(WORD_BYTES, NO_PID);
         }
         return new Entry(line, Math.floorMod(serials.incrementAndGet(), SERIAL_COUNT));
     }
@@ -92,13 +91,13 @@ final class SessionTable implements AutoCloseable {
     /** The entry of one child. Not thread-safe. */
     final class Entry {
 
-        private final MemorySegment line;
+        private final ByteBuffer line;
         private final int serial;
 
-        private Entry(MemorySegment line, int serial) {
+        private Entry(ByteBuffer line, int serial) {
             this.line = line;
             this.serial = serial;
-            line.set(JAVA_LONG, 0, word(serial, '0', ' '));
+            line.putLong(0, word(serial, '0', ' '));
         }
 
         /** Returns a copy of the program with the environment variable that identifies this child. */
@@ -108,18 +107,18 @@ final class SessionTable implements AutoCloseable {
 
         /** Records that the child has started and leads session {@code pid}. */
         void setPid(int pid) {
-            line.set(JAVA_LONG, WORD_BYTES, word(pid, ' ', '\n'));
+            line.putLong(WORD_BYTES, word(pid, ' ', '\n'));
         }
 
         /** Records that the child was reaped, which means that its PID can be reused as soon as its session is empty. */
         void markReaped() {
-            line.set(JAVA_LONG, 0, word(serial, '0', '-'));
+            line.putLong(0, word(serial, '0', '-'));
         }
 
         /** Frees the entry. Must be called exactly once, when the child has no processes left to terminate. */
         void free() {
-            line.set(JAVA_LONG, 0, FREE);
-            line.set(JAVA_LONG, WORD_BYTES, NO_PID);
+            line.putLong(0, FREE);
+            line.putLong(WORD_BYTES, NO_PID);
             free.add(line);
         }
     }

@@ -8,6 +8,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Waker implements Runnable {
 
+    static final long FOREVER = Long.MAX_VALUE;
+
     private final Thread thread = Thread.currentThread();
 
     /** Set by the waking thread, and cleared by the woken thread before it looks for work. */
@@ -22,8 +24,16 @@ final class Waker implements Runnable {
     /** Waits up to {@code nanos} for a wakeup, unless one has arrived since the last call. May return spuriously. */
     void await(long nanos) {
         if (!isWoken) {
-            LockSupport.parkNanos(this, nanos);
+            park(nanos);
         }
         isWoken = false;
+    }
+
+    private void park(long nanos) {
+        if (nanos == FOREVER) {
+            LockSupport.park(this); // a virtual thread's timed wait would wake the JDK's timer thread
+        } else {
+            LockSupport.parkNanos(this, nanos);
+        }
     }
 }
