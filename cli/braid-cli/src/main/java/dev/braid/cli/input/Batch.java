@@ -29,13 +29,19 @@ public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long la
         }
         Job first = inputs.getFirst();
         var packed = PackedList.of(contents);
-        var arguments = hasColumns
-                ? PackedList.of(inputs.stream().filter(input -> !input.isEmptyRow()).flatMap(input -> input.arguments().stream()).toList())
-                : packed;
+        var arguments = hasColumns ? columns(inputs) : packed;
         var batch = new Batch(packed, firstInput, first.number(), inputs.getLast().number(), grouping);
         return new Job(
                 number, number, packed.joined(), arguments, first.columnNames(),
                 first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch), arguments.isEmpty());
+    }
+
+    private static PackedList columns(List<Job> rows) {
+        List<Bytes> columns = new ArrayList<>();
+        for (Job row : rows) {
+            columns.addAll(row.isEmptyRow() ? List.of() : row.arguments());
+        }
+        return PackedList.of(columns);
     }
 
     /** Returns text like {@code lines 3-4} or {@code line 3}. */

@@ -1,6 +1,7 @@
 package dev.braid.cli.script;
 
 import dev.braid.cli.text.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -31,7 +32,14 @@ public enum Expansion {
 
     /** Returns the placeholders' values for each repetition of a word. A single value, such as the job number, is used every time. */
     public static Stream<List<List<Bytes>>> rows(List<List<Bytes>> values) {
-        return IntStream.range(0, values.stream().mapToInt(List::size).max().orElse(0))
-                .mapToObj(row -> values.stream().map(list -> list.size() > 1 ? List.of(list.get(row)) : list).toList());
+        return IntStream.range(0, values.stream().mapToInt(List::size).max().orElse(0)).mapToObj(index -> row(values, index));
+    }
+
+    private static List<List<Bytes>> row(List<List<Bytes>> values, int index) {
+        List<List<Bytes>> row = new ArrayList<>(values.size());
+        for (List<Bytes> list : values) {
+            row.add(list.size() > 1 ? List.of(list.get(index)) : list);
+        }
+        return row;
     }
 }

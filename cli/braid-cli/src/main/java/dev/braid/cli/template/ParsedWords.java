@@ -19,6 +19,11 @@ record ParsedWords(List<Word> words, String problem, List<String> ambiguousSymbo
     }
 
     boolean hasPlaceholder() {
-        return words.stream().anyMatch(word -> !word.isFixed());
+        for (Word word : words) { // called for every job, so it avoids a stream
+            if (!word.isFixed()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -63,7 +63,7 @@ record Word(List<String> texts, List<Placeholder> placeholders, List<String> sym
         if (isFixed()) {
             return List.of(new Bytes(texts.getFirst()));
         }
-        if (placeholders.size() == 1 && texts.stream().allMatch(String::isEmpty)) {
+        if (placeholders.size() == 1 && texts.getFirst().isEmpty() && texts.getLast().isEmpty()) {
             return placeholders.getFirst().values(job, slot);
         }
         List<List<Bytes>> values = placeholders.stream().map(placeholder -> placeholder.values(job, slot)).toList();
