@@ -22,6 +22,9 @@ final class Channels {
 
     private static final int STAGES = 1_000;
 
+    /** A buffered chain's runs are so short that a single one can take twice as long as the next, whatever the candidate. */
+    private static final Turns SHORT_RUNS = new Turns(0, 5);
+
     private Channels() {}
 
     /** Returns the thread-based channel implementations, which support every topology, including select. */
@@ -34,7 +37,9 @@ final class Channels {
                 "Channels: rendezvous",
                 "Senders and receivers share one unbuffered channel. Each is a virtual thread, a coroutine or a goroutine, and handles"
                         + " the same number of elements. `LinkedTransferQueue` sends with `transfer`. `Exchanger` cannot distinguish"
-                        + " senders from receivers, so it is only measured with one of each.",
+                        + " senders from receivers, so it is only measured with one of each. With one of each, Braid keeps both threads"
+                        + " running, so its time follows the machine's latency between two cores, which the first table includes. A"
+                        + " virtual machine's host can change that latency during a run. Kotlin's time hardly depends on it.",
                 Stream.concat(
                                 manyToManyRows(0, size.of(1_000_000)),
                                 Stream.of(onPlatformThreads(new Topology.ManyToMany(0, 1, 1, size.of(100_000)))))
@@ -119,8 +124,15 @@ final class Channels {
                 id,
                 title,
                 topology instanceof Topology.Chain ? "ns per element and stage" : "ns per element",
-                Turns.ONE,
-                () -> candidates(topology, kinds));
+                topology instanceof Topology.Chain chain && chain.capacity() > 0 ? SHORT_RUNS : Turns.ONE,
+                () -> withReference(topology, candidates(topology, kinds)));
+    }
+
+    private static List<Candidate> withReference(Topology topology, List<Candidate> candidates) {
+        return topology instanceof Topology.ManyToMany(int capacity, int senders, int receivers, int elements)
+                        && capacity == 0 && senders == 1 && receivers == 1
+                ? Stream.concat(candidates.stream(), Stream.of(CacheLineTrips.candidate(elements))).toList()
+                : candidates;
     }
 
     private static List<Candidate> candidates(Topology topology, List<PipeFactory<?>> pipes) {

@@ -88,7 +88,8 @@ public record Claim(String row, String work, String usualPeer) {
                     ShopPages.FUTURES));
 
     /** Candidates that serve only as lower bounds, because they do less work or do nothing in parallel. */
-    private static final Set<String> LOWER_BOUNDS = Set.of(Sequential.NAME, FiveStages.LOOP, SlowHead.IDEAL, Telemetry.UNTRACED);
+    private static final Set<String> LOWER_BOUNDS =
+            Set.of(Sequential.NAME, FiveStages.LOOP, SlowHead.IDEAL, Telemetry.UNTRACED, CacheLineTrips.NAME);
 
     /** Returns the claim for the given row as a single-element list, or an empty list if there is none. */
     public static List<Claim> of(Row row) {
