@@ -28,7 +28,7 @@ public final class DrainRequests {
             return null;
         }
         RunContext call = run;
-        for (ContextNode node = run.enclosingContext(); ContextNode.isCancellable(node); node = node.enclosingContext()) {
+        for (ContextNode node = run.enclosingContext(); node != null && ContextNode.isCancellable(node); node = node.enclosingContext()) {
             if (node instanceof CancellableContextNode cancellable && cancellable.drainCause() != null) {
                 return cancellable.drainCause();
             }

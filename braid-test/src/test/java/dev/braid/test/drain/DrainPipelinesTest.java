@@ -84,7 +84,7 @@ class DrainPipelinesTest {
                 "inside flatMap", (source, work) -> Pipeline.of(1).flatMap(_ -> work.apply(source)).dropFailed((_, _) -> {}),
                 "inside flatMap, before a stage", (source, work) -> Pipeline.of(1).flatMap(_ -> work.apply(source)).parallel(THREE, n -> n),
                 "in groups", (source, work) -> source.groupBy(n -> n % 2, 2, (_, group) -> work.apply(group)),
-                "in branches", (source, work) -> source.balance(2, work::apply),
+                "in branches", (source, work) -> source.balance(2, work),
                 "merged", (source, work) -> work.apply(source).merge(work.apply(source.throttle(1, ofMillis(300)))));
         shapes.forEach((name, shape) -> {
             var batch = new Batch();

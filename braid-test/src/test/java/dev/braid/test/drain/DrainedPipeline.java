@@ -177,7 +177,7 @@ final class DrainedPipeline {
     }
 
     private void close(Integer resource) {
-        ledger.openResources.remove(resource);
+        ledger.openResources.remove(/* element */ resource);
     }
 
     // Stages
@@ -203,7 +203,7 @@ final class DrainedPipeline {
             case FLAT_MAP -> input.batch(6).flatMap(all -> parallel(Pipeline.from(all)));
             case MERGE -> parallel(input).merge(parallel(source(SIZE)));
             case INTERLEAVE -> parallel(input).interleave(parallel(source(SIZE)));
-            case MERGE_SORTED -> parallel(input).mergeSorted(Comparator.comparing(_ -> 0), parallel(source(SIZE)));
+            case MERGE_SORTED -> parallel(input).mergeSorted(Comparator.comparingLong(_ -> 0), parallel(source(SIZE)));
             case CONCAT -> parallel(input).concat(parallel(source(SIZE)));
         };
     }
