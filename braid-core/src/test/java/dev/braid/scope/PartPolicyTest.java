@@ -234,6 +234,25 @@ class PartPolicyTest {
         assertThat(tenant).isEqualTo("acme");
     }
 
+    @Test
+    void P9_the_deadline_message_of_a_page_shows_where_a_part_is_blocked() {
+        for (FanOut own : List.of(PLAIN, PLAIN.withHedge(ofSeconds(1)))) {
+            inManySchedules(_ -> assertThatThrownBy(() -> PLAIN.withTimeout(ofSeconds(5)).parts(page -> page.required("a", own, after(9))))
+                    .hasMessageContaining("(a, 5 s, in dev.braid.Context.sleep, called by " + PartPolicyTest.class.getName()));
+        }
+    }
+
+    @Test
+    void P9_the_deadline_message_of_a_page_shows_that_a_part_is_waiting_for_its_rate_limit() {
+        inManySchedules(_ -> {
+            Rate paused = Rate.of(1, ofSeconds(1));
+            paused.pause(ofSeconds(60));
+
+            assertThatThrownBy(() -> PLAIN.withTimeout(ofSeconds(5)).parts(page -> page.required("a", PLAIN.withRate(paused), after(1))))
+                    .hasMessageContainingAll("(a, 5 s, waiting for", "rate");
+        });
+    }
+
     private static String refuse() throws IOException {
         throw new IOException("refused");
     }

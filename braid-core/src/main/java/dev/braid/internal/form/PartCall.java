@@ -12,11 +12,13 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.NestedRunWait;
 import dev.braid.internal.run.PartTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.run.Wrapper;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a part's own policy, in a run that is nested in the part's fork. */
@@ -34,6 +36,19 @@ final class PartCall<R extends @Nullable Object> {
         @Override
         public Object wrapped() {
             return part.name();
+        }
+    }
+
+    private record AttemptsWait(LocalRun<?> attempts) implements NestedRunWait {
+
+        @Override
+        public @Nullable String get() {
+            return null; // the nested run reports its own waits
+        }
+
+        @Override
+        public Supplier<String> placeAtDeadline() {
+            return attempts.reportAtDeadline()::placeOfFirstTask;
         }
     }
 
@@ -59,12 +74,14 @@ final class PartCall<R extends @Nullable Object> {
             var fanIn = new SingleResultFanIn<R>();
             var run = LocalRun.<Task, R, R>of(plan, "part", parent, new ListSource(List.of(new Task(part))), counting(layered), fanIn);
             run.drainer().follow(worker.drain());
+            worker.setWait(new AttemptsWait(run));
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.
             R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();
             results.release();
             return result;
         } finally {
+            worker.setWait(null);
             results.discardRest();
             if (shielded) {
                 worker.unshield();
