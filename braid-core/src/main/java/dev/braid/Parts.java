@@ -66,7 +66,7 @@ public sealed interface Parts permits PartsRun {
      * Like {@link #required(String, TaskCallable)}, with a policy for this part. The options that {@code policy} sets, such as a task
      * timeout or retries, replace those of the whole call, and the others stay in effect. Deadlines, permits, rate limits, propagated
      * values, observers and discard actions add up instead. A pool or rate that both policies have is charged once, at the part's cost.
-     * Options that have no effect on {@link FanOut#call} have none here.
+     * A margin that both have is subtracted once. Options that have no effect on {@link FanOut#call} have none here.
      *
      * <p>The part fails with a {@link DeadlineExceededException} if the deadline of {@code policy} passes before that of the whole call.
      * Observers see the part as one task of the whole call, and its attempts in a nested run. That run has the name of {@code policy} or,

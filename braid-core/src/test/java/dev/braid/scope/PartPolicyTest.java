@@ -73,6 +73,19 @@ class PartPolicyTest {
     }
 
     @Test
+    void P9_a_margin_that_both_policies_have_is_subtracted_once() {
+        inManySchedules(_ -> {
+            FanOut pages = PLAIN.withMargin(ofSeconds(2));
+
+            String recs = Context.current()
+                    .withTimeout(ofSeconds(10))
+                    .call(() -> pages.parts(page -> page.optional("recs", pages.withRetry(Retry.times(1)), after(7)).or("missing")));
+
+            assertThat(recs).isEqualTo("7");
+        });
+    }
+
+    @Test
     void P8_a_part_holds_the_permits_of_both_policies() {
         Permits all = Permits.of(2);
         Permits own = Permits.of(2);

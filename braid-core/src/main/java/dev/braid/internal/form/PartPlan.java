@@ -14,6 +14,7 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.SharedLimitOptions;
 import dev.braid.internal.plan.TaskNames;
 import dev.braid.internal.plan.ThreadOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +50,12 @@ record PartPlan(RunPlan run, List<PermitPool> ownPools) {
         return new PartPlan(run, ownPools(method, page.attempts().shared(), part.attempts().shared()));
     }
 
-    /** The page's deadline needs no merging, because it reaches the part through the context. */
+    /** The page's deadline needs no merging, because it reaches the part through the context, with the page's margin subtracted. */
     private static RunOptions runOptions(RunOptions page, RunOptions part) {
         List<GuardedObserver> observers = new ArrayList<>(part.observers());
         page.observers().stream().filter(each -> part.observers().stream().noneMatch(each::hasSameObserver)).forEach(observers::add);
-        return new RunOptions(part.timeout(), part.deadline(), part.margin(), null, observers);
+        Duration margin = part.margin().equals(page.margin()) ? Duration.ZERO : part.margin();
+        return new RunOptions(part.timeout(), part.deadline(), margin, null, observers);
     }
 
     private static AttemptOptions attempts(AttemptOptions page, AttemptOptions part) {
