@@ -51,9 +51,10 @@ import org.jspecify.annotations.Nullable;
  * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
  *
  * <p><b>Permits.</b> If one part waits for another and none of the call's {@link Permits} are free, the waiting part lends its permits to
- * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait. Acquire the resource
- * that the permits protect only after the wait, because a connection held during the wait is not covered by a permit. Unless it is
- * cancelled, the part resumes only when it has its permits back. Permits acquired with {@link Permits#call} are not lent.
+ * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait, or merely lent if the
+ * part waits in a nested call that holds permits. Unless it is cancelled, the part resumes only when it has its permits back. Acquire
+ * connections and locks only after the wait, because no permit covers them during the wait, and the permits may go to parts that need them.
+ * Permits acquired with {@link Permits#call} are not lent.
  */
 public sealed interface Parts permits PartsRun {
 

@@ -138,6 +138,40 @@ class PartPolicyTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void P4_parts_that_wait_while_they_hold_the_permits_of_a_nested_call_do_not_deadlock(boolean sharesPool, boolean isChain) {
+        inManySchedules(_ -> {
+            Permits service = Permits.of(1);
+            Permits database = Permits.of(1);
+            FanOut own = PLAIN.withPermits(service);
+            FanOut ofUser = sharesPool ? own : PLAIN;
+
+            List<String> pages = PLAIN.withTimeout(ofSeconds(60)).map(List.of(1, 2, 3), _ -> PLAIN.parts(page -> {
+                TaskCallable<String, Exception> user = isChain ? () -> page.required("login", own, after(1)).get() : after(1)::call;
+                return page.required("recs", own, () -> database.call(() -> page.required("user", ofUser, user).get())).get();
+            }));
+
+            assertThat(pages).containsExactly("1", "1", "1");
+            assertThat(List.of(service.inUse(), database.inUse())).containsOnly(0);
+        });
+    }
+
+    @Test
+    void P4_a_part_that_waits_both_inside_and_outside_the_permits_of_a_nested_call_does_not_deadlock() {
+        inManySchedules(_ -> {
+            FanOut own = PLAIN.withPermits(Permits.of(1));
+            Permits database = Permits.of(1);
+
+            List<String> pages = PLAIN.withTimeout(ofSeconds(60)).map(List.of(1, 2, 3), i -> PLAIN.parts(page -> {
+                var user = page.required("user", after(i));
+                return page.required("recs", own, () -> PLAIN.all(() -> database.call(user::get), user::get, String::concat)).get();
+            }));
+
+            assertThat(pages).containsExactly("11", "22", "33");
+        });
+    }
+
     @Test
     void P8_a_part_gets_its_permit_back_even_if_the_queue_is_full_or_the_waiting_task_loses_a_race() {
         inManySchedules(simulation -> {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Loans suffice for the pools of the call's policy, which all of its parts use. They do not for a pool that only a part's own policy
  * has: the holder may wait for a part that needs another pool, whose holders in other calls wait for the first pool. A part therefore
  * yields such permits to the pool while any of its threads waits, and then takes them back in the order in which the pools were created.
+ *
+ * <p>A thread that also holds the permits of a nested call only lends. If it yielded, the part's pool could fill up with attempts that wait
+ * for the nested pool, and the thread could never take its permits back.
  */
 public final class PermitLoans {
 
@@ -93,12 +97,15 @@ public final class PermitLoans {
             List<Account> yielding = new ArrayList<>();
             for (HoldingContext holder = innermost; holder != null; holder = holder.enclosingHolder()) {
                 Account account = accountOf(holder);
-                if (account != null && account.yields() && !context.isCancelled()) {
+                if (account == null) {
+                    break; // the permits of a nested call, unless all of the part's accounts have been visited
+                }
+                if (account.yields() && !context.isCancelled()) {
                     yielding.add(account);
                 }
             }
             yielding.sort(Comparator.comparingLong(account -> account.holder.pool().id()));
-            yieldDuring(() -> lendDuring(wait, innermost), yielding);
+            yieldDuring(() -> lendDuring(wait, innermost, yielding), yielding);
         }
 
         private @Nullable Account accountOf(HoldingContext holder) {
@@ -124,14 +131,15 @@ public final class PermitLoans {
          * Offers the permits of {@code holder} and all enclosing holders. The recursion reclaims the outermost pool's permits first. That
          * matches the acquisition order, so reclaiming cannot deadlock.
          */
-        private void lendDuring(TaskRunnable<RuntimeException> wait, @Nullable HoldingContext holder) throws InterruptedException {
+        private void lendDuring(TaskRunnable<RuntimeException> wait, @Nullable HoldingContext holder, List<Account> yielded)
+                throws InterruptedException {
             if (holder == null) {
                 wait.run();
                 return;
             }
             Account lender = accountOf(holder);
-            if (lender == null || lender.yields()) {
-                lendDuring(wait, holder.enclosingHolder());
+            if (lender == null || yielded.contains(lender)) {
+                lendDuring(wait, holder.enclosingHolder(), yielded);
                 return;
             }
             var offer = new LoanOffer(lender, this);
@@ -140,12 +148,12 @@ public final class PermitLoans {
                 matchOffers();
             }
             try {
-                lendDuring(wait, holder.enclosingHolder());
+                lendDuring(wait, holder.enclosingHolder(), yielded);
             } finally {
                 synchronized (PermitLoans.this) {
                     offers.remove(offer);
                 }
-                lender.reclaim();
+                lender.reclaim(() -> lender.lent && !lender.isTakingBack); // taking back may need this thread's nested permits
             }
         }
     }
@@ -165,6 +173,7 @@ public final class PermitLoans {
         /** Whether the permits are lent out, or a thread is taking them back from the pool. */
         private boolean lent;
 
+        private boolean isTakingBack;
         private boolean closed;
 
         /** How many threads of the attempt have yielded the permits. */
@@ -220,12 +229,17 @@ public final class PermitLoans {
             }
         }
 
+        /** Borrowed permits are not the attempt's to yield, so it lends them on. */
         private boolean yields() {
+            return isOfOwnPool() && lender == null;
+        }
+
+        private boolean isOfOwnPool() {
             return part.ownPools.contains(holder.pool());
         }
 
         boolean isBesideCallPools() {
-            return yields() && !callLimits.permits().isEmpty();
+            return isOfOwnPool() && !callLimits.permits().isEmpty();
         }
 
         private void beginYield() {
@@ -242,21 +256,24 @@ public final class PermitLoans {
             synchronized (PermitLoans.this) {
                 takesBack = --yielders == 0 && !lent && !closed;
                 lent |= takesBack;
+                isTakingBack |= takesBack;
             }
             if (!takesBack) {
-                reclaim();
+                reclaim(() -> lent);
                 return;
             }
             try {
                 holder.takeBack();
             } finally {
                 synchronized (PermitLoans.this) {
+                    isTakingBack = false;
                     onRepaid();
                     if (closed) {
                         holder.returnToPool();
                     } else if (yielders > 0) {
                         holder.yieldIn(List.of());
                     }
+                    matchOffers();
                 }
             }
             if (holder.isCancelled()) {
@@ -272,12 +289,12 @@ public final class PermitLoans {
         }
 
         /** Waits until the loan is repaid, because the lender may use the resource next. A cancelled lender does not wait. */
-        private void reclaim() throws InterruptedException {
+        private void reclaim(BooleanSupplier mustWait) throws InterruptedException {
             TaskWorker worker = TaskWorker.current();
             ContextNode attempt = worker == null ? holder : worker.context(); // not the current context, which may have timed out
             var waiter = new Waiter(attempt);
             synchronized (PermitLoans.this) {
-                if (!lent) {
+                if (!mustWait.getAsBoolean()) {
                     return;
                 }
                 reclaimers.add(waiter);
@@ -288,7 +305,11 @@ public final class PermitLoans {
         }
 
         private boolean canLendTo(Account borrower) {
-            return !lent && !closed && holder.pool() == borrower.holder.pool() && holder.weight() >= borrower.holder.weight();
+            return !lent
+                    && !closed
+                    && !holder.hasYielded()
+                    && holder.pool() == borrower.holder.pool()
+                    && holder.weight() >= borrower.holder.weight();
         }
 
         private PermitLoans loans() {
