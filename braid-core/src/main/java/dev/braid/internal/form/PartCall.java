@@ -39,7 +39,7 @@ final class PartCall<R extends @Nullable Object> {
         }
     }
 
-    private record AttemptsWait(LocalRun<?> attempts) implements NestedRunWait {
+    private record PartRunWait(LocalRun<?> attempts) implements NestedRunWait {
 
         @Override
         public @Nullable String get() {
@@ -74,7 +74,7 @@ final class PartCall<R extends @Nullable Object> {
             var fanIn = new SingleResultFanIn<R>();
             var run = LocalRun.<Task, R, R>of(plan, "part", parent, new ListSource(List.of(new Task(part))), counting(layered), fanIn);
             run.drainer().follow(worker.drain());
-            worker.setWait(new AttemptsWait(run));
+            worker.setWait(new PartRunWait(run));
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.
             R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();
