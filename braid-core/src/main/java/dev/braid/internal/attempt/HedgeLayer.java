@@ -4,10 +4,13 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.HoldingContext;
+import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.NestedRunWait;
+import dev.braid.internal.run.RunRole;
 import dev.braid.internal.run.TaskWorker;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -56,14 +59,10 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         worker.setQueued(true);
         HedgeSource source = new HedgeSource(task, worker.index(), worker);
         HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace() || PermitsLayer.needsVerdictOnResults(worker.plan().attempts()));
-        var attempts = LocalRun.<Object, @Nullable Object, @Nullable Object>observedAs(
-                RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index())),
-                "hedge",
-                context,
-                source,
-                function,
-                fanIn,
-                observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context));
+        RunPlan plan = RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index()));
+        RunObservation observation = observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context);
+        var role = new RunRole.FormCall("hedge", JoinMode.AT_ONCE, observation);
+        var attempts = LocalRun.<Object, @Nullable Object, @Nullable Object>create(plan, role, context, source, function, fanIn);
         source.setTimerFactory(passed -> context.host().schedule(Math.max(0, delay - passed), () -> {
             if (!worker.drain().isDraining() && source.releaseSecond()) {
                 attempts.ensureWorkers();

@@ -8,8 +8,10 @@ import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.RunRole;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import java.lang.invoke.VarHandle;
@@ -49,8 +51,8 @@ final class QueueRun implements Source, TaskEndListener {
                 return removeDeferred(submitted) ? submitted.perform(worker) : TaskFanIn.REMOVED;
             }
         };
-        this.run = LocalRun.<SubmittedTask, @Nullable Object, @Nullable Object>of(plan, "executor", context, this, function, new TaskFanIn())
-                .finishWhenTasksEnd(() -> gate.onRunClosed(this));
+        var role = RunRole.ofCall("executor", JoinMode.inBackground(() -> gate.onRunClosed(this)), plan, this);
+        this.run = LocalRun.<SubmittedTask, @Nullable Object, @Nullable Object>create(plan, role, context, this, function, new TaskFanIn());
     }
 
     // Methods called by SubmissionGate

@@ -7,6 +7,7 @@ import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.fanin.SingleResultFanIn;
+import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
@@ -14,6 +15,7 @@ import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.NestedRunWait;
 import dev.braid.internal.run.PartTask;
+import dev.braid.internal.run.RunRole;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.run.Wrapper;
@@ -72,8 +74,9 @@ final class PartCall<R extends @Nullable Object> {
             ContextNode parent = worker.context();
             var layered = AttemptLayers.<Task, R>wrapAll(_ -> call.call(), plan, snapshot, parent, results);
             var fanIn = new SingleResultFanIn<R>();
-            var run = LocalRun.<Task, R, R>of(plan, "part", parent, new ListSource(List.of(new Task(part))), counting(layered), fanIn);
-            run.drainer().follow(worker.drain());
+            var source = new ListSource(List.of(new Task(part)));
+            var role = new RunRole.PartAttempts(plan.observation(source.size(), ObserverSnapshot.NONE), worker.drain());
+            var run = LocalRun.<Task, R, R>create(plan, role, parent, source, counting(layered), fanIn);
             worker.setWait(new PartRunWait(run));
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.

@@ -34,11 +34,11 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
     /** Written before the run starts. */
     private @Nullable Crew crew;
 
-    /** Null unless the run is a parallel stage that can drain; written before the run starts. */
-    private @Nullable DrainableStage stage;
+    /** Null unless the run is a parallel stage that can drain. */
+    private final @Nullable DrainableStage stage;
 
-    /** Null unless the run executes the attempts of another run's task; written before the run starts. */
-    private @Nullable DrainState followed;
+    /** Null unless the run executes the attempts of another run's task. */
+    private final @Nullable DrainState followed;
 
     /** Whether the run is set up; written by the thread that starts it, before that thread checks for a request. */
     private volatile boolean acceptsRequests;
@@ -71,24 +71,17 @@ public final class Drainer implements DrainState, LiveRun.Drainable {
     /** Keeps the run listening to its pipeline or the run that it follows; written before the first task starts. */
     private Context.@Nullable Registration link;
 
-    Drainer(RunContext context, RunProgress progress, UnstartedTasks unstarted) {
+    Drainer(RunContext context, RunProgress progress, UnstartedTasks unstarted, RunRole role) {
         this.context = context;
         this.progress = progress;
         this.unstarted = unstarted;
+        this.stage = role.drainableStage();
+        this.followed = role.enclosingDrain();
     }
 
     void attach(Crew ofRun) {
         crew = ofRun;
         context.live().setDrainable(this);
-    }
-
-    void setStage(@Nullable DrainableStage ofRun) {
-        stage = ofRun;
-    }
-
-    /** Makes this run drain with {@code outer}, because it runs the attempts of one of that run's tasks. Called before the run starts. */
-    public void follow(DrainState outer) {
-        followed = outer;
     }
 
     /** Called just before the crew starts. */

@@ -2,7 +2,8 @@
  * One run, from its start to its result. The classes form no dependency cycle, and are listed from the top layer down:
  *
  * <ul>
- * <li>{@link dev.braid.internal.run.LocalRun} assembles the parts, and is the one place that starts, finishes and aborts a run.
+ * <li>{@link dev.braid.internal.run.LocalRun} assembles the parts, and is the one place that starts, finishes and aborts a run. Its
+ *     {@link dev.braid.internal.run.RunRole} says what the run is for.
  * <li>{@code TaskRunner} performs the tasks and notifies a {@code TaskListener}. {@code UnstartedTasks} keeps the tasks that never start,
  *     and {@code TimeoutWatchdog} cancels attempts that take too long.
  * <li>{@link dev.braid.internal.run.LateCheck} decides whether a cancelled attempt's result counts, from its {@code AttemptHistory}.

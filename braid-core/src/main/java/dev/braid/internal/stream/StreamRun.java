@@ -39,7 +39,7 @@ public final class StreamRun {
      * Creates a run that has not started.
      *
      * @param form the kind of reader
-     * @param factory creates the run when the first result is requested
+     * @param factory creates the run when the first result is requested; the run must leave it to this class to report its end
      * @param tasks the run's input, which is closed when the run finishes
      */
     StreamRun(String name, ReaderKind form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
@@ -105,7 +105,7 @@ public final class StreamRun {
     private synchronized @Nullable LocalRun<?> start() {
         if (run == null && !closedUnstarted) {
             ContextClassLoader.run(loader, () -> { // tasks use the class loader of the thread that created the stream, not the reader's
-                LocalRun<?> created = factory.get().reportingEndLater();
+                LocalRun<?> created = factory.get();
                 created.live().setReader(reader);
                 created.start();
                 run = created; // results can be read from here on

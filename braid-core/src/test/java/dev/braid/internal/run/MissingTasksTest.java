@@ -19,9 +19,9 @@ class MissingTasksTest {
     void P2_a_run_that_stops_early_without_a_cause_throws_instead_of_returning_a_result(boolean sized) {
         List<Integer> rows = List.of(1, 2, 3, 4);
         Source source = (sized ? TaskInput.of(rows) : TaskInput.of(rows.iterator())).source();
-        LocalRun<List<Integer>> run = LocalRun.<Integer, Integer, List<Integer>>of(
+        LocalRun<List<Integer>> run = LocalRun.<Integer, Integer, List<Integer>>create(
                 Policy.planOf(FanOut.limit(1)),
-                "map",
+                new RunRole.FormCall("map", JoinMode.AT_ONCE, null),
                 CurrentContext.node(),
                 source,
                 row -> {

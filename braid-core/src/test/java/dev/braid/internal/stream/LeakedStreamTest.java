@@ -10,7 +10,9 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.fanin.ResultMapper;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.RunRole;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.LogRecorder;
@@ -63,8 +65,13 @@ class LeakedStreamTest {
                 "crawl",
                 ReaderKind.STREAM,
                 results,
-                () -> LocalRun.<Integer, Integer, @Nullable Object>of(
-                        policy, "stream", CurrentContext.node(), tasks.source(), function, results),
+                () -> LocalRun.<Integer, Integer, @Nullable Object>create(
+                        policy,
+                        RunRole.ofCall("stream", JoinMode.BEFORE_CLOSING, policy, tasks.source()),
+                        CurrentContext.node(),
+                        tasks.source(),
+                        function,
+                        results),
                 tasks);
     }
 

@@ -12,7 +12,9 @@ import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.RunRole;
 import dev.braid.verification.support.ManualClockHost;
 import dev.braid.verification.support.Rendezvous;
 import dev.braid.verification.support.StacklessException;
@@ -287,17 +289,16 @@ public final class AttemptStress {
         private final HedgeSource source = new HedgeSource(0, 0, null);
         private final HedgeFanIn fanIn = new HedgeFanIn(source, true);
         final ManualClockHost host = new ManualClockHost();
-        final LocalRun<@Nullable Object> run = LocalRun.<Integer, @Nullable Object, @Nullable Object>of(
+        final LocalRun<@Nullable Object> run = LocalRun.<Integer, @Nullable Object, @Nullable Object>create(
                 Policy.planOf(FanOut.unlimited()),
-                "hedge",
+                unconcluded("hedge"),
                 new ContextNode(host),
                 source,
                 task -> attempt(attempts.incrementAndGet()),
                 fanIn);
 
         HedgeState() {
-            // The test never concludes the run, so make the run unregister itself from the live runs when its tasks finish.
-            run.whenTasksEnd(() -> {}).start();
+            run.start();
         }
 
         abstract Integer attempt(int number) throws StacklessException;
@@ -320,6 +321,11 @@ public final class AttemptStress {
         }
     }
 
+    /** The tests never conclude their runs, so a run must leave the live runs when its tasks finish. */
+    private static RunRole unconcluded(String form) {
+        return new RunRole.FormCall(form, JoinMode.later(() -> {}), null);
+    }
+
     /** Attempts of varying duration, so that other events race with them at different points. */
     abstract static class AttemptState {
         private static final int SPINS = 1_000;
@@ -333,15 +339,14 @@ public final class AttemptStress {
                 ManualClockHost host, FanOut policy, int tasks, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
             RunPlan settings = Policy.planOf(policy);
             var parent = new ContextNode(host);
-            var run = LocalRun.<Integer, Integer, A>of(
+            var run = LocalRun.<Integer, Integer, A>create(
                     settings,
-                    "map",
+                    unconcluded("map"),
                     parent,
                     ThreadlessRun.list(tasks),
                     AttemptLayers.<Integer, Integer>wrap(function, settings, parent),
                     fanIn);
-            // The test never concludes the run, so make the run unregister itself from the live runs when its tasks finish.
-            run.whenTasksEnd(() -> {}).start();
+            run.start();
             return run;
         }
 

@@ -8,7 +8,10 @@ import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.RunRole;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,8 +30,10 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     public final AtomicInteger closes = new AtomicInteger();
 
     public ThreadlessRun(FanOut policy, Source source, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
-        this.actual = LocalRun.<Integer, Integer, A>of(Policy.planOf(policy), "map", new ContextNode(host), source, function, fanIn);
-        actual.whenTasksEnd(closes::incrementAndGet).start();
+        RunPlan plan = Policy.planOf(policy);
+        var role = RunRole.ofCall("map", JoinMode.later(closes::incrementAndGet), plan, source);
+        this.actual = LocalRun.<Integer, Integer, A>create(plan, role, new ContextNode(host), source, function, fanIn);
+        actual.start();
     }
 
     public static Source list(int tasks) {
