@@ -18,7 +18,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.stream.PipelineMonitor;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.support.LogRecorder;
@@ -173,7 +173,7 @@ class TimerThreadTest {
         Thread.setDefaultUncaughtExceptionHandler((_, _) -> userCode());
         try (ExecutorService executor = FanOut.limit(1).executor()) {
             var _ = executor.submit(() -> {
-                run.complete(TaskWorker.requireCurrent().run().context());
+                run.complete(CurrentTask.requireWorker().run().context());
                 return new SynchronousQueue<>().take();
             });
             executor.execute(() -> {});

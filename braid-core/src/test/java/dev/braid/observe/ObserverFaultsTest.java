@@ -10,7 +10,7 @@ import dev.braid.Observer.OfTask;
 import dev.braid.Outcome;
 import dev.braid.Propagator.Restore;
 import dev.braid.Retry;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.support.LogRecorder;
 import java.io.IOException;
 import java.time.Duration;
@@ -128,7 +128,7 @@ class ObserverFaultsTest {
 
         assertThat(policy.map(List.of(1, 2), task -> task)).containsExactly(1, 2);
         assertThat(policy.withRetry(Retry.times(1)).map(List.of(1, 2), task -> {
-                    if (TaskWorker.requireCurrent().attempts() == 1) {
+                    if (CurrentTask.requireWorker().attempts() == 1) {
                         throw new IOException("not yet");
                     }
                     return task;

@@ -3,6 +3,7 @@ package dev.braid.property;
 import dev.braid.Context;
 import dev.braid.TaskRunnable;
 import dev.braid.internal.run.AttemptEnding;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.property.AttemptPolicy.LateResults;
 
@@ -50,12 +51,12 @@ final class LatenessModel {
             case DISCARDED_WITH_ACTION -> Context.current().isCancelled();
             case DEFAULT, DEFAULT_WITH_ACTION -> hasPendingInterrupt() && !wasCancelledInShield && !cancelledItself
                     // The steps do not show whether a nested call's result was partial, and for which deadline.
-                    && !(ranPartialCall && TaskWorker.requireCurrent().ending() == AttemptEnding.SETTLED);
+                    && !(ranPartialCall && CurrentTask.requireWorker().ending() == AttemptEnding.SETTLED);
         };
     }
 
     private boolean hasPendingInterrupt() {
-        boolean isOnItsWay = !TaskWorker.requireCurrent().isCancelled();
+        boolean isOnItsWay = !CurrentTask.requireWorker().isCancelled();
         return policy.interrupts() && hasCancellation() && (isOnItsWay || Thread.currentThread().isInterrupted());
     }
 
@@ -69,7 +70,7 @@ final class LatenessModel {
     }
 
     private static boolean hasCancellation() {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         return worker != null && worker.hasCancellation();
     }
 }

@@ -7,6 +7,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Crews;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.limit.RateLimiter;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public final class TestInternals {
 
     /** Fixes the batch size of the current task's worker at {@code batchSize}, so that the size no longer depends on the real clock. */
     public static void pinBatchSize(int batchSize) {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         if (worker != null) {
             Crews.pinBatchSize(worker, batchSize);
         }

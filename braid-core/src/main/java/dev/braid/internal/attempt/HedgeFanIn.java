@@ -6,7 +6,7 @@ import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.ResultIds;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
             succeeded = true;
             value = result;
             if (winnerKeepsPermits) {
-                held = TaskWorker.requireCurrent().takeHeld();
+                held = CurrentTask.requireWorker().takeHeld();
             }
         }
         control().cancelRest();
@@ -78,7 +78,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
 
     @Override
     public void onFailed(Object task, long index, Throwable failure) {
-        boolean isDrained = failure instanceof CancelledException && TaskWorker.requireCurrent().isQueued();
+        boolean isDrained = failure instanceof CancelledException && CurrentTask.requireWorker().isQueued();
         synchronized (this) {
             begun |= !isDrained;
             // A second attempt that never started must not mask the real failure of the first.
@@ -87,7 +87,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
             if (failures.size() < BOTH && !attempts.cancelSecond()) {
                 return; // the other attempt may still succeed
             }
-            held = TaskWorker.requireCurrent().takeHeld();
+            held = CurrentTask.requireWorker().takeHeld();
         }
         failures().forEach(control()::fail);
     }
@@ -95,7 +95,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
     @Override
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
         synchronized (this) {
-            begun |= thrown != null && !TaskWorker.requireCurrent().isQueued();
+            begun |= thrown != null && !CurrentTask.requireWorker().isQueued();
         }
         super.onCancelled(task, index, cause, thrown);
     }

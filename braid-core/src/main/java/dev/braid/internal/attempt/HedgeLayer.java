@@ -7,6 +7,7 @@ import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.JoinMode;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.NestedRunWait;
@@ -36,7 +37,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
      */
     static TaskFunction<Object, @Nullable Object, Exception> startingTimer(TaskFunction<Object, @Nullable Object, Exception> function) {
         return task -> {
-            TaskWorker worker = TaskWorker.requireCurrent();
+            TaskWorker worker = CurrentTask.requireWorker();
             if (worker.index() == 0 && worker.run().source() instanceof HedgeSource source) {
                 source.startTimer(worker.run().context().host());
             }
@@ -46,7 +47,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
 
     @Override
     public @Nullable Object apply(Object task) throws Exception {
-        TaskWorker worker = TaskWorker.requireCurrent();
+        TaskWorker worker = CurrentTask.requireWorker();
         boolean first = worker.attempts() == 1;
         // A claimed task gets its first attempt even after cancellation. A nested run would not start that attempt, so call the function
         // directly.

@@ -6,6 +6,7 @@ import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.run.AttemptSource;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,17 +72,17 @@ public final class HedgeSource implements Source, AttemptSource, PausableTimer {
     /** Only the first attempt's own thread pauses the delay. A hedge would wait just as long, and then repeat the call for nothing. */
     @Override
     public void pause() {
-        if (TaskWorker.requireCurrent() == first) {
+        if (CurrentTask.requireWorker() == first) {
             cancelTimer();
-            pausedAt = TaskWorker.requireCurrent().run().context().host().nanoTime();
+            pausedAt = CurrentTask.requireWorker().run().context().host().nanoTime();
         }
     }
 
     @Override
     public void resume() {
-        if (TaskWorker.requireCurrent() == first) {
+        if (CurrentTask.requireWorker() == first) {
             long passed = pausedAt - startedAt;
-            startedAt = TaskWorker.requireCurrent().run().context().host().nanoTime() - passed;
+            startedAt = CurrentTask.requireWorker().run().context().host().nanoTime() - passed;
             timer = timerFactory.apply(passed);
         }
     }

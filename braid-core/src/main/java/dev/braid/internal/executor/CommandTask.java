@@ -4,6 +4,7 @@ import dev.braid.QueueFullException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.HoldingContext;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.concurrent.Callable;
@@ -65,7 +66,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
         if (!isCancelled()) {
             reportAndCancel(thrown);
         }
-        TaskWorker worker = TaskWorker.requireCurrent();
+        TaskWorker worker = CurrentTask.requireWorker();
         worker.loop().stopAfterTask(); // the command may leave a thread-local on this thread, which otherwise only waits for nested runs
         if (thrown instanceof QueueFullException) {
             return call(); // waiting for the permits would exceed the queue's bound

@@ -10,7 +10,7 @@ import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.LimitOptions;
 import dev.braid.internal.plan.RunPlan;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.text.SafeText;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -246,7 +246,7 @@ final class SubmissionGate {
         List<SubmittedTask> waiting = current == null ? List.of() : current.removeAll();
         // Withdraw the waiting tasks before cancelling the context, because cancellation would fail their futures.
         List<Runnable> submitted = waiting.stream().map(SubmittedTask::withdraw).toList();
-        TaskWorker.cancelOnPurpose(() -> context.cancel(Exceptions.cancelled(policy.label(), ": its executor was shut down")));
+        CurrentTask.cancelOnPurpose(() -> context.cancel(Exceptions.cancelled(policy.label(), ": its executor was shut down")));
         return submitted;
     }
 

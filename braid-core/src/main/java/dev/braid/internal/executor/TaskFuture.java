@@ -6,6 +6,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.LateCheck;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.text.SafeText;
@@ -87,7 +88,7 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     /** Applies the policy's rules for results when this runs as a plain future, because the command around it cannot see the result. */
     @Override
     protected void set(V value) {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         if (worker != null && LateCheck.isRejected(creator.lateResults(), worker)) {
             creator.discardHandler().discard(value);
             LateCheck.explainInCause(worker);

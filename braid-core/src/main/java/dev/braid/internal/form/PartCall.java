@@ -11,6 +11,7 @@ import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.NestedRunWait;
@@ -67,7 +68,7 @@ final class PartCall<R extends @Nullable Object> {
 
     /** Runs the attempts of {@code call}. Called by the part's fork. */
     R run(TaskCallable<? extends R, ?> call) throws InterruptedException {
-        TaskWorker worker = TaskWorker.requireCurrent();
+        TaskWorker worker = CurrentTask.requireWorker();
         UndeliveredResults results = UndeliveredResults.of(plan, LateResults.of(plan));
         boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {
@@ -97,7 +98,7 @@ final class PartCall<R extends @Nullable Object> {
             try {
                 return layered.apply(task);
             } finally {
-                attempts = TaskWorker.requireCurrent().attempts();
+                attempts = CurrentTask.requireWorker().attempts();
             }
         };
     }

@@ -12,6 +12,7 @@ import dev.braid.internal.limit.PermitLoans;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.TaskNames;
 import dev.braid.internal.run.CancellableTask;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import dev.braid.internal.text.ElementText;
@@ -146,7 +147,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     void cancelIfOptional(Throwable cause) {
         if (cancellable != null && ended == null) {
             cancelledAlone = cause;
-            TaskWorker.cancelOnPurpose(() -> cancellable.cancel(cause));
+            CurrentTask.cancelOnPurpose(() -> cancellable.cancel(cause));
         }
     }
 

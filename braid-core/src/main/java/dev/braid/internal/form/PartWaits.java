@@ -8,6 +8,7 @@ import dev.braid.internal.attempt.PausableTimer;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.PartTask;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayDeque;
@@ -83,7 +84,7 @@ final class PartWaits {
                 waiter = (PartFork<?>) attempt.part(); // the outermost one is of this call
             }
         }
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         if (worker != null && PartTask.partOf(worker.task(worker.index())) instanceof PartFork<?> part && part.isOf(scope)) {
             if (worker.run().source() instanceof HedgeSource hedge) {
                 timers.add(hedge);

@@ -11,6 +11,7 @@ import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.run.AttemptSource;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.text.Durations;
@@ -158,7 +159,7 @@ public abstract class TaskTransaction {
 
     /** Returns the exception that replaces the result of a transaction that was cut short. */
     protected final CancelledException refuseCommit() {
-        TaskWorker task = TaskWorker.current();
+        TaskWorker task = CurrentTask.worker();
         // The task would have returned late, so the rule for late results applies: a retry must not repeat a shield or an earlier commit.
         if (task != null
                 && task.context().ownCause() instanceof TaskTimeoutException
@@ -195,7 +196,7 @@ public abstract class TaskTransaction {
 
     /** Called after the commit and its callbacks. Tells a cancelled task that its work is stored, so that a retry does not repeat it. */
     protected final void onCommitted() {
-        TaskWorker task = TaskWorker.current();
+        TaskWorker task = CurrentTask.worker();
         if (task == null) {
             return;
         }

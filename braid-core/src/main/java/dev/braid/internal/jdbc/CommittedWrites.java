@@ -1,6 +1,7 @@
 package dev.braid.internal.jdbc;
 
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import java.util.function.BooleanSupplier;
 
@@ -22,7 +23,7 @@ final class CommittedWrites {
     void onExecuted(SqlText sql, InterruptStatus interrupt, BooleanSupplier isInTransaction) {
         hasJustCommitted = false;
         if ((sql.contains(SqlKind.DML) || sql.contains(SqlKind.CALL)) && !hasUncommittedWrite) {
-            if (TaskWorker.current() == null || isInTransaction.getAsBoolean()) {
+            if (CurrentTask.worker() == null || isInTransaction.getAsBoolean()) {
                 hasUncommittedWrite = true;
             } else {
                 report(interrupt);
@@ -49,7 +50,7 @@ final class CommittedWrites {
 
     /** Reports a write. {@code interrupt} is the task's status when the call that committed the write started. */
     private static void report(InterruptStatus interrupt) {
-        TaskWorker task = TaskWorker.current();
+        TaskWorker task = CurrentTask.worker();
         if (task != null) {
             task.history().onCommitted();
             if (interrupt == InterruptStatus.NONE && task.isInterrupted()) {

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ record ConnectionBorrower(@Nullable Thread thread, @Nullable TaskWorker worker, 
     static final ConnectionBorrower UNKNOWN = new ConnectionBorrower(null, null, 0);
 
     static ConnectionBorrower ofCaller() {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         return new ConnectionBorrower(Thread.currentThread(), worker, worker == null ? 0 : worker.epoch());
     }
 

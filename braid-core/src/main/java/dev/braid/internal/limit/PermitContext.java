@@ -5,7 +5,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.Waiter;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -129,12 +129,12 @@ public final class PermitContext extends HoldingContext {
      */
     void await(QueueEntry queued) throws InterruptedException {
         try {
-            TaskWorker.beginWaitOfCaller(() -> request.describeWait(queued));
+            CurrentTask.beginWait(() -> request.describeWait(queued));
             if (account == null || !account.requestLoan(queued.waiter)) {
                 awaitTurn(queued);
             }
         } finally {
-            TaskWorker.endWaitOfCaller();
+            CurrentTask.endWait();
             acceptLoan();
         }
     }

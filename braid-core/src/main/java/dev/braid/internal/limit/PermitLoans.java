@@ -8,6 +8,7 @@ import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.plan.SharedLimitOptions;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -290,7 +291,7 @@ public final class PermitLoans {
 
         /** Waits until the loan is repaid, because the lender may use the resource next. A cancelled lender does not wait. */
         private void reclaim(BooleanSupplier mustWait) throws InterruptedException {
-            TaskWorker worker = TaskWorker.current();
+            TaskWorker worker = CurrentTask.worker();
             ContextNode attempt = worker == null ? holder : worker.context(); // not the current context, which may have timed out
             var waiter = new Waiter(attempt);
             synchronized (PermitLoans.this) {

@@ -4,7 +4,7 @@ import dev.braid.Permits;
 import dev.braid.QueueFullException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.HoldingContext;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
 
     /** Like {@link #acquire}, but returns null if the permits cannot be granted immediately. */
     public @Nullable PermitContext tryAcquire(ContextNode outer, Object element) throws InterruptedException {
-        TaskWorker.releaseHeldByCaller();
+        CurrentTask.releaseHeld();
         var holder = new PermitContext(outer, this, pool, element, null);
         return holder.tryAcquire(outer) ? holder : null;
     }
@@ -72,7 +72,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
      * @throws IllegalStateException if permits of the same pool are held by that code, or by code that is waiting for that code
      */
     public void requireNoneHeld(ContextNode context) {
-        TaskWorker.releaseHeldByCaller();
+        CurrentTask.releaseHeld();
         for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
             if (around instanceof PermitContext holder && holder.holds(pool)) {
                 throw new IllegalStateException(this + ": " + holder.weight() + " of " + pool.total()

@@ -2,7 +2,7 @@ package dev.braid.internal.limit;
 
 import dev.braid.internal.host.Host;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +105,7 @@ final class RateClaim {
     /** Waits for a reservation. Throws the same exceptions as {@code Waiter.await()}. */
     void await(QueueEntry next, long ticket) throws InterruptedException {
         try {
-            TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));
+            CurrentTask.beginWait(() -> limiter.describeWait(next));
             if (cost == 0) {
                 next.waiter.awaitNanos(expectedWait); // only a pause delays a zero-cost attempt
                 return;
@@ -116,7 +116,7 @@ final class RateClaim {
             entry = next;
             next.waiter.await();
         } finally {
-            TaskWorker.endWaitOfCaller();
+            CurrentTask.endWait();
         }
     }
 

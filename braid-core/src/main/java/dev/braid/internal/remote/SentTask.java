@@ -5,6 +5,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.remote.RateGate.Pacing;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Payload;
@@ -37,7 +38,7 @@ final class SentTask implements SentReservation.Claimant {
     final Payload argument;
     final Payload observed; // the serialized state that observers captured for the function
     private final ContextNode context = CurrentContext.node();
-    private final boolean isExemptFromDrain = TaskWorker.requireCurrent().isExemptFromDrain();
+    private final boolean isExemptFromDrain = CurrentTask.requireWorker().isExemptFromDrain();
 
     /** Signaled when the task has a result or needs new tokens. The task's thread installs a new waiter before it renews the tokens. */
     private volatile Waiter waiter = newWaiter();
@@ -182,7 +183,7 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     private void renewTokens() throws InterruptedException {
-        TaskWorker worker = TaskWorker.requireCurrent();
+        TaskWorker worker = CurrentTask.requireWorker();
         worker.setBetweenAttempts(!isExemptFromDrain);
         try {
             Objects.requireNonNull(pacing).tokens.renew();

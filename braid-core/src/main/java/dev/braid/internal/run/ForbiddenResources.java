@@ -23,7 +23,7 @@ public final class ForbiddenResources {
 
     /** Returns the resources of the callers whose loop the calling code belongs to, or null if there are none. */
     public static @Nullable ThreadResources ofCallingCode() {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         if (worker == null || worker.isInUserTask()) {
             return null;
         }

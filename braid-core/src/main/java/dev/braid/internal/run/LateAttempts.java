@@ -21,7 +21,7 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
     public static <T, R extends @Nullable Object> TaskFunction<T, R, Exception> track(
             TaskFunction<? super T, ? extends R, ?> function, LateResultOwner owner) {
         return task -> {
-            var attempts = new LateAttempts(TaskWorker.requireCurrent(), task, owner, new ArrayList<>());
+            var attempts = new LateAttempts(CurrentTask.requireWorker(), task, owner, new ArrayList<>());
             attempts.worker.details().lateAttempts = attempts;
             try {
                 R result = function.apply(task);

@@ -95,7 +95,7 @@ public final class LateResults implements LateResultOwner {
     }
 
     private static boolean isRememberedId(Object result) {
-        return ResultIds.isComparedByValue(result) && !TaskWorker.requireCurrent().run().streamsResults();
+        return ResultIds.isComparedByValue(result) && !CurrentTask.requireWorker().run().streamsResults();
     }
 
     /** Called before a result that was returned in time is delivered or discarded. Either way, it may then return to a pool. */

@@ -95,7 +95,7 @@ public final class TaskCutoff {
 
     /** Called on the thread of a task that threw. Until now, a cut at the task's own index runs the task's {@code onCancel} actions. */
     public void onOutcomeRecorded() {
-        endTaskOf(TaskWorker.requireCurrent());
+        endTaskOf(CurrentTask.requireWorker());
     }
 
     private static void endTaskOf(TaskWorker worker) {
@@ -127,7 +127,7 @@ public final class TaskCutoff {
             }
         }
         // The onCancel actions may need this task's permits. Releasing them any earlier would let a later task start.
-        TaskWorker.releaseHeldByCaller();
+        CurrentTask.releaseHeld();
         for (Runnable action : actions.all) {
             action.run();
         }

@@ -14,6 +14,6 @@ public abstract class WorkerFunction implements TaskFunction<Object, @Nullable O
 
     @Override
     public final @Nullable Object apply(Object task) throws Exception {
-        return apply(TaskWorker.requireCurrent(), task);
+        return apply(CurrentTask.requireWorker(), task);
     }
 }

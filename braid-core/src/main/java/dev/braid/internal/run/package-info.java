@@ -13,7 +13,7 @@
  * <li>{@link dev.braid.internal.run.RunProgress} is a read-only view of the run, from which {@code DeadlineReport}, {@code StuckTaskReport}
  *     and {@link dev.braid.internal.run.LiveRun} make their reports.
  * <li>{@link dev.braid.internal.run.TaskWorker} is the state of one thread. It knows its run only as an {@link
- *     dev.braid.internal.run.EnclosingRun}.
+ *     dev.braid.internal.run.EnclosingRun}. {@link dev.braid.internal.run.CurrentTask} finds the calling code's worker.
  * </ul>
  *
  * <p>Forms also use {@link dev.braid.internal.run.TaskInput} to create a source from a call's tasks,

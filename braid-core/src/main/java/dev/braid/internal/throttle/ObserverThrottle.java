@@ -2,6 +2,7 @@ package dev.braid.internal.throttle;
 
 import dev.braid.internal.observe.ObserverWatchdog;
 import dev.braid.internal.plan.Interruption;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.text.Durations;
 import java.util.function.LongSupplier;
@@ -16,7 +17,7 @@ public final class ObserverThrottle {
 
     /** Returns the grace period of the calling thread's run, or the default grace period outside a run. */
     public static long graceNanos() {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         return Durations.nanos((worker == null ? Interruption.DEFAULTS : worker.run().plan().threads().interruption()).grace());
     }
 
@@ -25,7 +26,7 @@ public final class ObserverThrottle {
      * of the task's run.
      */
     public static void holdBackRun(Runnable wait) {
-        TaskWorker worker = TaskWorker.current();
+        TaskWorker worker = CurrentTask.worker();
         if (worker == null) {
             wait.run();
         } else {

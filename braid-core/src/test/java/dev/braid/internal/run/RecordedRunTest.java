@@ -49,8 +49,8 @@ class RecordedRunTest {
                     .isNotNull()
                     .returns(false, RunObservation::observesTasks);
 
-            CRAWL.forEach(List.of(1, 2), task -> assertThat(TaskWorker.currentObservation()).isNull());
-            CRAWL.withTimeout(ofSeconds(60)).forEach(List.of(1), task -> assertThat(TaskWorker.currentObservation()).isNull());
+            CRAWL.forEach(List.of(1, 2), task -> assertThat(CurrentTask.observation()).isNull());
+            CRAWL.withTimeout(ofSeconds(60)).forEach(List.of(1), task -> assertThat(CurrentTask.observation()).isNull());
 
             FlightRecording recorded = FlightRecording.stop(recording);
             assertThat(recorded.events()).hasSize(2);

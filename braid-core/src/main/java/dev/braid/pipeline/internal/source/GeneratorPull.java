@@ -7,7 +7,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
-import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.LateReader;
@@ -68,7 +68,7 @@ public final class GeneratorPull extends Pull {
 
     private void feed(LaneMerger.Feeder generator, LaneMerger.Output output) throws Exception {
         opening.throwIfDraining();
-        ContextNode task = TaskWorker.requireCurrent().runContext();
+        ContextNode task = CurrentTask.requireWorker().runContext();
         drain.onDrain(() -> task.cancelWithoutWaiting(drain.cause()));
         var shared = new SharedOutput(output, element -> {
             if (opening.isDraining()) {

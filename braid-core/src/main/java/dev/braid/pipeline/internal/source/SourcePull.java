@@ -5,6 +5,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.DrainSignal;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
+import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -57,7 +58,7 @@ public abstract class SourcePull extends Pull {
         if (slice.recordReading(now)) {
             // Do not yield in a CPU-bound run. Such runs leave most carriers free anyway, and yielding here would block all of the run's
             // workers from reading the source.
-            TaskWorker worker = TaskWorker.current();
+            TaskWorker worker = CurrentTask.worker();
             if (!hasWaited && (worker == null || !worker.run().plan().threads().computing())) {
                 host.yieldCarrier();
             }
