@@ -57,7 +57,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         ContextNode context = worker.context();
         long delay = hedge.nanos();
         TaskObservation observed = worker.observation();
-        worker.setQueued(true);
+        worker.attempt().setQueued(true);
         HedgeSource source = new HedgeSource(task, worker.index(), worker);
         HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace() || PermitsLayer.needsVerdictOnResults(worker.plan().attempts()));
         RunPlan plan = RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index()));
@@ -69,25 +69,25 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 attempts.ensureWorkers();
             }
         }));
-        worker.setWait(new AttemptsWait(source, attempts));
+        worker.attempt().setWait(new AttemptsWait(source, attempts));
         try {
             attempts.startAndFinish();
         } catch (InterruptedException e) {
             attempts.onCallerInterrupted(e);
         } finally {
-            worker.setWait(null);
+            worker.attempt().setWait(null);
             source.cancelTimer();
-            worker.setQueued(!fanIn.hasBegun());
+            worker.attempt().setQueued(!fanIn.hasBegun());
             HoldingContext held = fanIn.held();
             if (held != null) {
-                worker.releaseWhenRecorded(held);
+                worker.attempt().releaseWhenRecorded(held);
             }
         }
         if (first && worker.mustStop() && !fanIn.hasBegun() && worker.run().mustStart(task)) {
             if (attempts.interrupt() != null) {
                 Thread.currentThread().interrupt();
             }
-            worker.setQueued(false);
+            worker.attempt().setQueued(false);
             return function.apply(task);
         }
         if (fanIn.isSatisfied()) {

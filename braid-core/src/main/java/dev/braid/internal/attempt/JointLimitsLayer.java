@@ -37,23 +37,23 @@ public final class JointLimitsLayer extends WorkerFunction {
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         // This call also allocates the state in which the worker holds permits. If that state were allocated after the permits are
         // acquired, an OutOfMemoryError could leak them.
-        worker.setQueued(true);
+        worker.attempt().setQueued(true);
         var expected = task instanceof ExpectedTask submitted ? submitted : null;
         var acquisition = new JointAcquisition(limits, elementOf.apply(task), worker.context(), expected);
         ContextSupplier outer = worker.innermostContext();
         boolean succeeded = false;
         try {
             acquisition.acquire(requester);
-            worker.setQueued(false);
-            worker.setTokens(acquisition.tokens());
-            worker.enter(acquisition.functionContext());
+            worker.attempt().setQueued(false);
+            worker.attempt().setTokens(acquisition.tokens());
+            worker.attempt().enter(acquisition.functionContext());
             Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
             succeeded = true;
             return result;
         } finally {
-            worker.leave(outer);
-            worker.setTokens(null);
-            worker.releaseWhenRecorded(acquisition.holder());
+            worker.attempt().leave(outer);
+            worker.attempt().setTokens(null);
+            worker.attempt().releaseWhenRecorded(acquisition.holder());
             if (succeeded) {
                 acquisition.onSucceeded();
             } else {

@@ -38,19 +38,19 @@ public final class PermitsLayer extends WorkerFunction {
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         // This call also allocates the state in which the worker holds permits. If that state were allocated after the permits are
         // acquired, an OutOfMemoryError could leak them.
-        worker.setQueued(true);
+        worker.attempt().setQueued(true);
         var expected = task instanceof PermitDemand.ExpectedTask submitted ? submitted : null;
         PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), requester, expected);
-        worker.setQueued(false);
+        worker.attempt().setQueued(false);
         ContextSupplier outer = worker.innermostContext();
-        worker.enter(held);
+        worker.attempt().enter(held);
         try {
             Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
             held.setSucceeded();
             return result;
         } finally {
-            worker.leave(outer);
-            worker.releaseWhenRecorded(held);
+            worker.attempt().leave(outer);
+            worker.attempt().releaseWhenRecorded(held);
             held.end();
         }
     }

@@ -32,24 +32,24 @@ public final class RateLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        worker.setQueued(true);
+        worker.attempt().setQueued(true);
         var tokens = new RateAcquisition(rates, elementOf.apply(task), worker.context());
         ContextSupplier outer = worker.innermostContext();
         Object result;
         try {
             tokens.acquire(requester);
-            worker.setQueued(false);
-            worker.setTokens(tokens);
+            worker.attempt().setQueued(false);
+            worker.attempt().setTokens(tokens);
             if (tokens.settlementContext() != null) {
-                worker.enter(tokens.settlementContext());
+                worker.attempt().enter(tokens.settlementContext());
             }
             result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
         } catch (Throwable thrown) {
             tokens.onThrew();
             throw thrown;
         } finally {
-            worker.leave(outer);
-            worker.setTokens(null);
+            worker.attempt().leave(outer);
+            worker.attempt().setTokens(null);
         }
         tokens.onSucceeded();
         return result;

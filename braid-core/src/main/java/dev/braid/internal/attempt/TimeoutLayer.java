@@ -7,7 +7,6 @@ import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.UnstartedElements;
-import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.PartTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
@@ -77,7 +76,7 @@ public final class TimeoutLayer extends WorkerFunction {
             return thrown;
         }
         if (attempt.wasCancelledInShield()) {
-            AttemptSource.taskOf(worker).forbidRetry();
+            worker.taskWorker().attempt().forbidRetry();
         }
         worker.forceEndAttempt();
         DeferredMessage message = Exceptions.deferredMessageOf(cause);

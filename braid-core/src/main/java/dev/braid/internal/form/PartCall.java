@@ -78,14 +78,14 @@ final class PartCall<R extends @Nullable Object> {
             var source = new ListSource(List.of(new Task(part)));
             var role = new RunRole.PartAttempts(plan.observation(source.size(), ObserverSnapshot.NONE), worker.drain());
             var run = LocalRun.<Task, R, R>create(plan, role, parent, source, counting(layered), fanIn);
-            worker.setWait(new PartRunWait(run));
+            worker.attempt().setWait(new PartRunWait(run));
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.
             R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();
             results.release();
             return result;
         } finally {
-            worker.setWait(null);
+            worker.attempt().setWait(null);
             results.discardRest();
             if (shielded) {
                 worker.unshield();

@@ -137,7 +137,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     private @Nullable Object runOnce(TaskWorker worker, Object fork, PartCall<R> own) throws Exception {
-        worker.beginAttempt(1); // the worker's previous task may have been retried
+        worker.attempt().begin(1); // the worker's previous task may have been retried
         Object result = ((ForkTask<?, ?>) fork).run();
         scope.results().add(result, own.discardHandler());
         return result;

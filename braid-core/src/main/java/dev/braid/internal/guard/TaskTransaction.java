@@ -10,7 +10,6 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.plan.LateResultRule;
-import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
@@ -165,7 +164,7 @@ public abstract class TaskTransaction {
                 && task.context().ownCause() instanceof TaskTimeoutException
                 && task.history().hasEffects()
                 && task.plan().attempts().lateResults() != LateResultRule.DISCARD_ALL) {
-            AttemptSource.taskOf(task).forbidRetry();
+            task.taskWorker().attempt().forbidRetry();
         }
         return cancelled("the transaction was rolled back, because an interrupt may have cut its work short");
     }

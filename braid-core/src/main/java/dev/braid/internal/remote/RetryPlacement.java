@@ -30,7 +30,7 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
 
     /** Returns the placement for a task's current attempt. The task must have a retry policy. */
     static RetryPlacement of(TaskWorker retried) {
-        TriedMembers tried = retried.triedMembers();
+        TriedMembers tried = retried.attempt().triedMembers();
         if (tried.names().isEmpty()) {
             return FIRST_ATTEMPT;
         }

@@ -184,11 +184,11 @@ final class SentTask implements SentReservation.Claimant {
 
     private void renewTokens() throws InterruptedException {
         TaskWorker worker = CurrentTask.requireWorker();
-        worker.setBetweenAttempts(!isExemptFromDrain);
+        worker.attempt().setBetweenAttempts(!isExemptFromDrain);
         try {
             Objects.requireNonNull(pacing).tokens.renew();
         } finally {
-            worker.setBetweenAttempts(false);
+            worker.attempt().setBetweenAttempts(false);
         }
     }
 

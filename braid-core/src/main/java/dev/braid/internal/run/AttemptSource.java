@@ -7,9 +7,4 @@ public interface AttemptSource {
 
     /** Returns the worker of the hedged task; null in tests of the source. */
     @Nullable TaskWorker hedgedTask();
-
-    /** Returns the worker of the hedged task that {@code attempt} belongs to, or {@code attempt} itself if the task is not hedged. */
-    static TaskWorker taskOf(TaskWorker attempt) {
-        return attempt.taskWorker();
-    }
 }

@@ -84,7 +84,7 @@ public abstract class CancellableTask implements ContextSupplier {
      */
     public final void enter(TaskWorker runner) {
         started = true;
-        runner.enter(this);
+        runner.attempt().enter(this);
         worker = runner;
         if (context instanceof OwnContext own && own.isCancelled()) {
             runner.cancelTask();
@@ -100,7 +100,7 @@ public abstract class CancellableTask implements ContextSupplier {
     /** Like {@link #leave}, but the task's context stays open until {@link #end}. */
     public final void detach(TaskWorker runner, @Nullable ContextSupplier outer) {
         WORKER.setRelease(this, null);
-        runner.leave(outer);
+        runner.attempt().leave(outer);
     }
 
     /** Completes the task's context. A completed context can no longer be cancelled. */

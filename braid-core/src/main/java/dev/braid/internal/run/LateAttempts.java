@@ -22,7 +22,7 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
             TaskFunction<? super T, ? extends R, ?> function, LateResultOwner owner) {
         return task -> {
             var attempts = new LateAttempts(CurrentTask.requireWorker(), task, owner, new ArrayList<>());
-            attempts.worker.details().lateAttempts = attempts;
+            attempts.worker.attempt().lateAttempts = attempts;
             try {
                 R result = function.apply(task);
                 owner.onReturned(result);
@@ -30,7 +30,7 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
                 attempts.discard(_ -> true);
                 return result;
             } finally {
-                attempts.worker.details().lateAttempts = null;
+                attempts.worker.attempt().lateAttempts = null;
                 // A stream or stage that survives the task's failure may never finish, so it must not accumulate late results.
                 EnclosingRun run = attempts.worker.run();
                 attempts.discard(_ -> run.streamsResults() && run.isOptional(task) && !run.mustStop());
@@ -41,7 +41,7 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
 
     /** Returns the late attempts of the task on {@code worker}; empty unless the task's function is {@linkplain #track tracked}. */
     public static Optional<LateAttempts> of(TaskWorker worker) {
-        return Optional.ofNullable((LateAttempts) worker.details().lateAttempts);
+        return Optional.ofNullable((LateAttempts) worker.attempt().lateAttempts);
     }
 
     /** Adds the late result of an attempt, which must then throw. */

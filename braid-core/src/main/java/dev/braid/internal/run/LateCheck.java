@@ -55,7 +55,7 @@ public final class LateCheck extends WorkerFunction {
         }
         AttemptEnding ending = worker.ending();
         if (ending.forbidsRetry(rule) && worker.context().ownCause() instanceof TaskTimeoutException) {
-            AttemptSource.taskOf(worker).forbidRetry();
+            worker.taskWorker().attempt().forbidRetry();
         }
         // Ask the context last. Asking may deliver the cancellation, and a result that is kept must not wait for that (P7).
         return ending.isRejectedBy(rule) && worker.context().isCancelled();
@@ -63,7 +63,7 @@ public final class LateCheck extends WorkerFunction {
 
     /** Has {@code result} discarded, and throws if the attempt's context is cancelled. */
     public static void reject(TaskWorker worker, @Nullable Object result) {
-        LateAttempts.of(AttemptSource.taskOf(worker)).ifPresent(late -> late.add(result));
+        LateAttempts.of(worker.taskWorker()).ifPresent(late -> late.add(result));
         if (worker.context().isCancelled()) {
             explainInCause(worker);
             worker.context().throwIfCancelledWithoutYield();
@@ -72,7 +72,7 @@ public final class LateCheck extends WorkerFunction {
 
     /** Names the remedy in the message of the timeout, if keeping the result would have helped. */
     public static void explainInCause(TaskWorker worker) {
-        EnclosingRun run = AttemptSource.taskOf(worker).run();
+        EnclosingRun run = worker.taskWorker().run();
         ContextNode ofRun = run.context();
         Throwable cause = worker.context().ownCause();
         DeferredMessage message = null;

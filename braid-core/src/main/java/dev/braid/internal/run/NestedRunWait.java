@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@linkplain TaskWorker#setWait wait} of a task whose attempts execute in a nested run. Such a task's own stack shows no user code.
+ * The {@linkplain AttemptState#setWait wait} of a task whose attempts execute in a nested run. Such a task's own stack shows no user code.
  */
 public interface NestedRunWait extends Supplier<@Nullable String> {
 

@@ -10,11 +10,11 @@ public final class RemoteStarts {
 
     /** Records that task {@code index} has started. {@code attempt} is the calling thread's worker, which may belong to a hedge. */
     public static void record(TaskWorker attempt, long index) {
-        AttemptSource.taskOf(attempt).details().startedRemotely = index;
+        attempt.taskWorker().attempt().startedRemotely = index;
     }
 
     /** Returns whether the task that has just finished on {@code worker} belongs to a remote run and has not started. */
     static boolean isMissing(TaskWorker worker, long index) {
-        return worker.plan().attempts().isRemote() && worker.details().startedRemotely != index;
+        return worker.plan().attempts().isRemote() && worker.attempt().startedRemotely != index;
     }
 }

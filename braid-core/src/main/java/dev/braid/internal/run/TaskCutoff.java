@@ -84,7 +84,7 @@ public final class TaskCutoff {
 
     private StoppableCall start(TaskWorker worker) {
         var call = new StoppableCall(worker);
-        worker.details().stoppableCall = call;
+        worker.attempt().stoppableCall = call;
         call.enter(worker);
         Cut known = cut;
         if (known != null && call.index >= known.index) {
@@ -99,8 +99,8 @@ public final class TaskCutoff {
     }
 
     private static void endTaskOf(TaskWorker worker) {
-        if (worker.details().stoppableCall instanceof StoppableCall call) {
-            worker.details().stoppableCall = null;
+        if (worker.attempt().stoppableCall instanceof StoppableCall call) {
+            worker.attempt().stoppableCall = null;
             call.end();
         }
     }
@@ -121,8 +121,8 @@ public final class TaskCutoff {
         VarHandle.fullFence();
         var actions = new HeldActions();
         for (Worker worker = Objects.requireNonNull(workers).newest(); worker != null; worker = worker.next()) {
-            TaskDetails details = ((TaskWorker) worker).detailsIfCreated();
-            if (details != null && details.stoppableCall instanceof StoppableCall call && call.index >= index) {
+            AttemptState attempt = ((TaskWorker) worker).attemptIfCreated();
+            if (attempt != null && attempt.stoppableCall instanceof StoppableCall call && call.index >= index) {
                 call.cancel(cause, actions);
             }
         }

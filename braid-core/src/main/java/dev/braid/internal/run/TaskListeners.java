@@ -40,13 +40,13 @@ final class TaskListeners {
         @Override
         public void taskStarted(TaskWorker worker, Object task, long index) {
             if (task instanceof SkippedElement) {
-                worker.setObservation(null);
+                worker.record().setObservation(null);
                 return;
             }
             long now = clock.host.nanoTime();
-            worker.recordStart(index, now);
+            worker.record().start(index, now);
             TaskObservation ofTask = observation.observeTask(index, clock.waitedNanos(task, now));
-            worker.setObservation(ofTask); // set before calling any observer, so that the watchdog can detect an observer that blocks
+            worker.record().setObservation(ofTask); // before any observer is called, so that the watchdog can detect one that blocks
             Object element = Objects.requireNonNull(Wrapper.unwrap(task));
             observation.begin(ofTask, element, () -> names.text(element));
             if (termination.isOptional(task)) {
@@ -56,12 +56,12 @@ final class TaskListeners {
 
         @Override
         public void functionReturned(TaskWorker worker, long index) {
-            worker.recordEnd(clock.host.nanoTime());
+            worker.record().stop(clock.host.nanoTime());
         }
 
         @Override
         public void functionThrew(TaskWorker worker) {
-            worker.recordEnd(clock.host.nanoTime());
+            worker.record().stop(clock.host.nanoTime());
         }
 
         @Override
@@ -78,7 +78,7 @@ final class TaskListeners {
             TaskObservation task = worker.observation();
             if (task != null) {
                 task.endStuckReports();
-                task.ended(outcome, worker.elapsed());
+                task.ended(outcome, worker.record().elapsed());
             }
         }
     }
@@ -90,7 +90,7 @@ final class TaskListeners {
         public void taskStarted(TaskWorker worker, Object task, long index) {
             next.taskStarted(worker, task, index);
             if (!(task instanceof SkippedElement)) {
-                worker.setFlightEvent(recorder.begin(clock.waitedNanos(task, clock.host.nanoTime())));
+                worker.record().setFlightEvent(recorder.begin(clock.waitedNanos(task, clock.host.nanoTime())));
             }
         }
 
@@ -117,7 +117,7 @@ final class TaskListeners {
         }
 
         private void record(TaskWorker worker, long index, Outcome<?> outcome) {
-            Object event = worker.takeFlightEvent();
+            Object event = worker.record().takeFlightEvent();
             if (event != null) {
                 recorder.end(event, index, outcome);
             }

@@ -249,8 +249,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private void onThrew(TaskWorker worker, Object claimed, long index, Throwable thrown) {
         Object task = KeyedTask.unwrap(claimed);
         worker.restoreThread();
-        worker.recordPendingInterrupt();
-        worker.setFailing(true);
+        worker.beginFailure();
         try {
             boolean overdue = context.isOverdue(thrown);
             boolean wasCancelled = worker.end();
@@ -273,8 +272,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                 keyed.blockKey();
             }
         } finally {
-            worker.clearQueued();
-            worker.setFailing(false);
+            worker.endFailure();
         }
     }
 

@@ -12,8 +12,9 @@
  * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has its own context.
  * <li>{@link dev.braid.internal.run.RunProgress} is a read-only view of the run, from which {@code DeadlineReport}, {@code StuckTaskReport}
  *     and {@link dev.braid.internal.run.LiveRun} make their reports.
- * <li>{@link dev.braid.internal.run.TaskWorker} is the state of one thread. It knows its run only as an {@link
- *     dev.braid.internal.run.EnclosingRun}. {@link dev.braid.internal.run.CurrentTask} finds the calling code's worker.
+ * <li>{@link dev.braid.internal.run.CurrentTask} acts on the task that the calling code belongs to.
+ * <li>{@link dev.braid.internal.run.TaskWorker} is the state of one thread, with an {@link dev.braid.internal.run.AttemptState} and a
+ *     {@code TaskRecord} if its tasks need them. It knows its run only as an {@link dev.braid.internal.run.EnclosingRun}.
  * </ul>
  *
  * <p>Forms also use {@link dev.braid.internal.run.TaskInput} to create a source from a call's tasks,
