@@ -50,6 +50,25 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
     /** Called when the crew has closed. */
     void stop() {}
 
+    /**
+     * Assigns the source's next task to the worker, or up to {@code maxTasks} tasks if the source supports batches. Never throws. Must not
+     * block if {@code maxTasks} is greater than 1, because the tasks are reserved during the call and other threads wait for them.
+     */
+    final Claim claimFromSource(Worker worker, int maxTasks) {
+        Work work = crew.work();
+        work.closeSourceIfStopping();
+        Claim claim = Claim.NONE;
+        try {
+            claim = crew.source().claim(worker, maxTasks);
+        } catch (Throwable thrown) {
+            work.onSourceThrew(worker, thrown);
+        }
+        if (claim != Claim.TASK) {
+            work.onNoTask();
+        }
+        return claim;
+    }
+
     final Host host() {
         return crew.host();
     }

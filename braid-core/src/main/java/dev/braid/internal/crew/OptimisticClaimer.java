@@ -27,7 +27,7 @@ final class OptimisticClaimer extends Claimer {
             if (watchdog.isLending() || crew.activeThreads() > crew.settings().limit()) {
                 return claimFirst(worker);
             }
-            Claim claim = crew.work().claim(worker, wanted);
+            Claim claim = claimFromSource(worker, wanted);
             if (claim == Claim.TASK) {
                 if (worker.claimed() > 1) {
                     reserve(worker.claimed() - 1);
@@ -57,7 +57,7 @@ final class OptimisticClaimer extends Claimer {
             }
             spin = Spinner.backOff(spin);
         }
-        return crew.work().claim(worker, 1); // claim a single task, so that the thread can leave right after running it
+        return claimFromSource(worker, 1); // claim a single task, so that the thread can leave right after running it
     }
 
     /**

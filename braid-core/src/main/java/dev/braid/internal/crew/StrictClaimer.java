@@ -18,13 +18,13 @@ final class StrictClaimer extends Claimer {
     @Override
     Claim claim(Worker worker, int wanted) {
         int granted = reserveBatch(wanted);
-        Claim claim = granted == 0 ? Claim.NOT_NOW : crew.work().claim(worker, granted);
+        Claim claim = granted == 0 ? Claim.NOT_NOW : claimFromSource(worker, granted);
         if (claim != Claim.TASK) {
             release(granted - 1);
             if (steal(worker)) {
                 return Claim.TASK;
             }
-            claim = granted == 0 ? crew.work().claim(worker, 1) : claim; // other threads have taken all the reserved tasks
+            claim = granted == 0 ? claimFromSource(worker, 1) : claim; // other threads have taken all the reserved tasks
         }
         if (claim == Claim.TASK) {
             release(granted - worker.claimed());

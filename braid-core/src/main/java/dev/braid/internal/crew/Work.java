@@ -1,17 +1,18 @@
 package dev.braid.internal.crew;
 
-/** The callbacks through which a crew claims and runs its tasks. None of these methods may throw. */
+/** The callbacks through which a crew runs the tasks that it has claimed. None of these methods may throw. */
 public interface Work extends CrewListener {
-
-    /**
-     * Assigns the next task to the worker, or up to {@code maxTasks} tasks if the source supports batches. Also handles exceptions from the
-     * source. Does not block if {@code maxTasks} is greater than 1, because the tasks are reserved during the call and other threads wait
-     * for them.
-     */
-    Claim claim(Worker worker, int maxTasks);
 
     /** Closes the source if a cancellation is about to close it, so that no more elements are taken in the meantime. */
     default void closeSourceIfStopping() {}
+
+    /** Called when a claim has thrown, before {@link #onNoTask}. */
+    default void onSourceThrew(Worker worker, Throwable thrown) {
+        onThreadFailed(thrown);
+    }
+
+    /** Called when a claim has found no task. */
+    default void onNoTask() {}
 
     /** Runs the claimed task and {@linkplain Worker#end() marks it finished}. */
     void perform(Worker worker);

@@ -7,7 +7,6 @@ import dev.braid.internal.context.CancellationReports;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.CrewListener;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Source;
@@ -24,8 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks of one run for its crew: claims each task from the source, applies the function, and reports the outcome to the fan-in and
- * the listener. Never throws to the crew: any exception in the runner's own code fails the run instead, even an {@link OutOfMemoryError}.
+ * Runs the tasks of one run for its crew: applies the function to each claimed task, and reports the outcome to the fan-in and the
+ * listener. Never throws to the crew: any exception in the runner's own code fails the run instead, even an {@link OutOfMemoryError}.
  *
  * @param <T> the type of the tasks
  * @param <R> the type of the results
@@ -94,38 +93,29 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     // Claiming
 
     @Override
-    public Claim claim(Worker worker, int maxTasks) {
-        closeSourceIfStopping();
-        Claim claim = Claim.NONE;
-        try {
-            claim = source.claim(worker, maxTasks);
-        } catch (Throwable thrown) {
-            onSourceThrew((TaskWorker) worker, thrown);
-        }
-        if (claim != Claim.TASK) {
-            fanIn.onNoTask();
-            if (!sized && context.ownCause() == null) {
-                reportTaskCount();
-            }
-        }
-        return claim;
-    }
-
-    @Override
     public void closeSourceIfStopping() {
         if ((source.consumes() || unstarted.isNeeded()) && context.mustStop()) {
             source.close();
         }
     }
 
-    private void onSourceThrew(TaskWorker worker, Throwable thrown) {
-        worker.recordPendingInterrupt();
+    @Override
+    public void onSourceThrew(Worker worker, Throwable thrown) {
+        ((TaskWorker) worker).recordPendingInterrupt();
         if (worker.isCancelled() || context.isOverdue(thrown) || context.isCauseOf(thrown)) {
             termination.addThrownByCancelled(thrown);
         } else if (thrown instanceof InterruptedException) {
             termination.fail(Exceptions.foreignInterrupt(name() + ": the task source", thrown));
         } else {
             termination.fail(thrown);
+        }
+    }
+
+    @Override
+    public void onNoTask() {
+        fanIn.onNoTask();
+        if (!sized && context.ownCause() == null) {
+            reportTaskCount();
         }
     }
 
