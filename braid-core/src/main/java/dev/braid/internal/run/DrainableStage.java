@@ -3,10 +3,10 @@ package dev.braid.internal.run;
 import dev.braid.internal.crew.IteratorSource;
 
 /** What a {@link Drainer} needs to know about a parallel stage. */
-public record DrainableStage(PipelineDrain pipeline, IteratorSource input, StageInput origin) {
+public record DrainableStage(PipelineDrain pipeline, IteratorSource input, EarlierStages origin) {
 
-    /** The stages upstream. */
-    public interface StageInput {
+    /** The stages upstream of the parallel stage. */
+    public interface EarlierStages {
 
         /** Returns whether the elements come from another parallel stage. If so, only the stage's own failure drains it. */
         boolean followsParallelStage();

@@ -6,7 +6,6 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.run.LocalRun;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,26 +17,22 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
 
     private final PipelineMonitor pipeline;
     private final String name;
-    private final Function<ContextNode, LocalRun<?>> factory;
 
     /** Written by the thread that starts the run, before the run is visible to other threads. */
     private volatile @Nullable LocalRun<?> run;
 
-    /**
-     * Creates a run that has not started.
-     *
-     * @param factory creates the run under the given parent context
-     */
-    NestedRun(PipelineMonitor pipeline, String name, Function<ContextNode, LocalRun<?>> factory) {
+    NestedRun(PipelineMonitor pipeline, String name) {
         this.pipeline = pipeline;
         this.name = name;
-        this.factory = factory;
     }
+
+    /** Creates the underlying run. Called once, by the task that starts it. */
+    abstract LocalRun<?> newRun(ContextNode parent);
 
     /** Starts the run under the caller's context. Does not block. */
     public final void start() {
         pipeline.onStarting(this);
-        LocalRun<?> created = factory.apply(CurrentContext.node());
+        LocalRun<?> created = newRun(CurrentContext.node());
         run = created;
         if (!created.start()) {
             try {

@@ -29,7 +29,7 @@ final class OrderedFailureFanIn extends ParallelFanIn {
     /** Takes the place of a failed task's result. */
     private static final Object FAILED = new Object();
 
-    private final ParallelStageSpec stage;
+    private final String name;
     private final Source tasks;
     private final TaskCutoff cutoff;
 
@@ -53,9 +53,9 @@ final class OrderedFailureFanIn extends ParallelFanIn {
     private volatile boolean isFailing;
 
     /** Creates a fan-in. {@code tasks} must be the innermost source, so that closing it leaves the deferred earlier tasks in place. */
-    OrderedFailureFanIn(Window window, ParallelStageSpec stage, Source tasks, TaskCutoff cutoff) {
-        super(window, stage);
-        this.stage = stage;
+    OrderedFailureFanIn(Window window, StageInput input, StageOutput output, String name, Source tasks, TaskCutoff cutoff) {
+        super(window, input, output);
+        this.name = name;
         this.tasks = tasks;
         this.cutoff = cutoff;
     }
@@ -87,11 +87,11 @@ final class OrderedFailureFanIn extends ParallelFanIn {
             tasks.close();
             isFailing = true;
             // Wrap the failure, because a task would mistake a TaskTimeoutException for its own timeout.
-            Throwable cause = Exceptions.cancelledBy(stage.name() + ": an earlier element failed", fatal.getValue());
+            Throwable cause = Exceptions.cancelledBy(name + ": an earlier element failed", fatal.getValue());
             cutoff.cutAt(fatal.getKey(), cause);
         }
         cutoff.onOutcomeRecorded();
-        stage.results().onOmitted(task);
+        results.onOmitted(task);
         put(index, FAILED);
         onEnded();
     }

@@ -1,8 +1,6 @@
 package dev.braid.internal.stream;
 
-import dev.braid.Outcome;
 import dev.braid.internal.fanin.Window;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The fan-in of a parallel stage, which buffers results for a single reader in input or completion order. After cancellation, completed
@@ -10,53 +8,49 @@ import org.jspecify.annotations.Nullable;
  */
 sealed class ParallelFanIn extends BufferingFanIn<Object> permits OrderedFailureFanIn {
 
-    private final ParallelStageSpec stage;
-    private final ParallelStageSpec.@Nullable Arrival arrival;
+    private final StageInput.Upstream upstream;
+    private final StageDelivery delivery;
+    final StageOutput.ResultTracking results;
 
-    ParallelFanIn(Window window, ParallelStageSpec stage) {
-        super(window, stage.ordered());
-        this.stage = stage;
-        this.arrival = stage.arrival();
+    ParallelFanIn(Window window, StageInput input, StageOutput output) {
+        super(window, output.delivery().isOrdered());
+        this.upstream = input.upstream();
+        this.delivery = output.delivery();
+        this.results = output.results();
     }
 
     @Override
     public void onSucceeded(Object task, long index, Object result) {
-        Object value = stage.results().onSucceeded(task, result);
-        var withTask = stage.withTask();
-        if (arrival != null) {
-            put(index, arrival.mapSuccess(value, control().attempts()));
-        } else {
-            put(index, withTask == null ? value : withTask.apply(task, new Outcome.Success<>(value, control().attempts())));
-        }
+        put(index, delivery.ofResult(task, results.onSucceeded(task, result), control()));
     }
 
     @Override
     public boolean isOptional(Object task) {
-        return arrival != null;
+        return delivery.includesAllFailures();
     }
 
     @Override
     public boolean deliversFailures() {
-        return arrival != null;
+        return delivery.includesAllFailures();
     }
 
     @Override
     public void onFailed(Object task, long index, Throwable failure) {
-        var withTask = stage.withTask();
-        if (arrival != null) {
-            put(index, arrival.mapFailure(task, failure, control().attempts()));
-        } else if (!control().tolerates(failure)) {
+        if (!delivery.includesAllFailures() && !control().tolerates(failure)) {
             control().fail(failure);
-        } else if (withTask != null) {
-            put(index, withTask.apply(task, new Outcome.Failure<>(failure, control().attempts())));
-        } else {
-            stage.results().onOmitted(task);
+            return;
+        }
+        Object element = delivery.ofFailure(task, failure, control());
+        if (element == null) {
+            results.onOmitted(task);
             onTolerated(index);
+        } else {
+            put(index, element);
         }
     }
 
     @Override
     public void onIdle() {
-        stage.idle().run();
+        upstream.onIdle();
     }
 }

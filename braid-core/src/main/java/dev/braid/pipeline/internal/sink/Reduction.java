@@ -7,6 +7,7 @@ import dev.braid.Outcome;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.run.Wrapper;
+import dev.braid.internal.stream.StageDelivery;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Gate;
@@ -250,7 +251,7 @@ public final class Reduction {
     @SuppressWarnings("unchecked")
     public <T> Optional<T> reduce(Pull pull) throws Exception {
         for (Object next = pull.next(); next != Signal.END; next = pull.next()) {
-            ParallelPull.EndedTask ended = (ParallelPull.EndedTask) next;
+            var ended = (StageDelivery.EndedTask) next;
             ReduceTask task = (ReduceTask) ended.task();
             switch (ended.outcome()) {
                 case Outcome.Success<Object>(var value, _) -> complete(task.span, List.of(value));

@@ -1,12 +1,12 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.Outcome;
-import dev.braid.internal.stream.ParallelStageSpec;
+import dev.braid.internal.stream.StageDelivery;
 import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Signal;
 
 /** Converts the results and failures of a parallel stage's tasks to elements. Used when a downstream stage handles failed elements. */
-enum ArrivalMapping implements ParallelStageSpec.Arrival {
+enum ArrivalMapping implements StageDelivery.Arrival {
 
     /** A failure becomes a failed element. */
     SIGNALS {
