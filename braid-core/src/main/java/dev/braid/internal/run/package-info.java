@@ -20,6 +20,19 @@
  * <p>Forms also use {@link dev.braid.internal.run.TaskInput} to create a source from a call's tasks,
  * {@link dev.braid.internal.run.ContextSnapshot} to propagate the caller's state, and {@link dev.braid.internal.run.UndeliveredResults} to
  * find the results that the caller does not get.
+ *
+ * <p>Independent calls should not contend. Apart from the JDK's own state and any permits, rate limits or observers that they share, they
+ * write only to these locations:
+ *
+ * <ul>
+ * <li>one of 64 padded lists of live runs, twice per call;
+ * <li>the listeners of a cancellable ancestor context, twice per call, which is why Spring spreads requests over 64 such contexts;
+ * <li>the lock-free timer queue, if the call has its own deadline;
+ * <li>the run ID counter, if the call has observers or is a pipeline;
+ * <li>the outermost cancellable context's counter of cancellations in progress, when a context is cancelled;
+ * <li>the count of executors that keep the JVM alive, when one is shut down with unfinished tasks;
+ * <li>the slots and counters of CPU-bound threads, whenever such a thread starts or resumes.
+ * </ul>
  */
 @NullMarked
 package dev.braid.internal.run;
