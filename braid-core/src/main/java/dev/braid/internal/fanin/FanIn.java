@@ -2,6 +2,7 @@ package dev.braid.internal.fanin;
 
 import dev.braid.internal.crew.CrewControl;
 import dev.braid.internal.crew.CrewListener;
+import dev.braid.internal.crew.Roster;
 import dev.braid.internal.host.PartialResult;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +49,9 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
 
     /** Connects this fan-in to the crew of its run. Called before the first task starts. */
     public void attachCrew(CrewControl crew) {}
+
+    /** Gives a fan-in that {@linkplain #cutsOffTasks() cuts off tasks} the workers of its run. Called before the first task starts. */
+    public void attachWorkers(Roster workers) {}
 
     protected final Control control() {
         return Objects.requireNonNull(control);

@@ -51,11 +51,6 @@ public sealed interface RunRole {
         return null;
     }
 
-    /** Returns null unless a failure cancels only the tasks for later elements. */
-    default @Nullable TaskCutoff cutoff() {
-        return null;
-    }
-
     /** Returns whether idle threads may wait for the next task. They only do so in a run with a window or an iterator. */
     default boolean mayKeepThreads() {
         return true;
@@ -112,7 +107,6 @@ public sealed interface RunRole {
             @Nullable RunObservation observation,
             @Nullable StageListener stageListener,
             @Nullable DrainableStage drainableStage,
-            @Nullable TaskCutoff cutoff,
             boolean mayKeepThreads)
             implements RunRole {
 

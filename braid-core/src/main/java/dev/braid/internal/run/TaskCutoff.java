@@ -55,7 +55,7 @@ public final class TaskCutoff {
         }
     }
 
-    void attach(Roster ofRun) {
+    public void attach(Roster ofRun) {
         workers = ofRun;
     }
 

@@ -3,6 +3,7 @@ package dev.braid.internal.stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.crew.Roster;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.Window;
 import dev.braid.internal.run.TaskCutoff;
@@ -58,6 +59,11 @@ final class OrderedFailureFanIn extends ParallelFanIn {
         this.name = name;
         this.tasks = tasks;
         this.cutoff = cutoff;
+    }
+
+    @Override
+    public void attachWorkers(Roster workers) {
+        cutoff.attach(workers);
     }
 
     @Override
