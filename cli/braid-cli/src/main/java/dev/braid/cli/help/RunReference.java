@@ -313,6 +313,7 @@ final class RunReference {
                     Detecting input that a signal has cut short requires /bin/sh too. If the JVM crashes, it writes a log to $TMPDIR
                     or /tmp and prints the path."""),
             new Heading("Job environment"),
+            new Paragraph("Local jobs inherit your exact environment, including exported shell options, plus these variables:"),
             Definitions.of(
                     new Definition("BRAID_SEQ, PARALLEL_SEQ", "the job number"),
                     new Definition("BRAID_SLOT, PARALLEL_JOBSLOT", "the slot number"),
@@ -356,6 +357,10 @@ final class RunReference {
             new Paragraph("""
                     The export queues hold 16,384 entries by default. Standard output stays open until the final flush, and a signal
                     during the flush terminates braid as usual. There is no trace if COMMAND is missing or not executable."""),
+            new Paragraph("""
+                    Braid reports dropped and undelivered spans, but does not detect those that a collector receives and then rejects. A
+                    failed job's span has status ERROR, even with --keep-going. So does the run's span if the run fails or times out, but
+                    not if a signal or a broken pipe stops it."""),
             new Heading("Span attributes"),
             Definitions.of(
                     new Definition("braid.line.number", "the job number"),
