@@ -110,6 +110,8 @@
  * if the task ignores cancellation or its process is paused. A task on a member that the engine no longer lists can also outlive the call,
  * until the lease expires. If a paused caller resumes after the lease has expired, the caller receives the finished results and restarts
  * the other tasks.
+ *
+ * <p>A result never arrives if its member is lost or the join timeout expires, so no discard action receives it.
  */
 @NullMarked
 package dev.braid.engine;

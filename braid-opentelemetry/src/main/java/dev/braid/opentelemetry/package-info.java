@@ -74,6 +74,8 @@
  * </ul>
  * If the run fails anyway, for example because too many tasks failed, its exception is logged again as an error. Braid cannot see your
  * {@code catch} blocks, so all other failures are errors even if you catch them. The level does not affect span status or metrics.
+ *
+ * <p>On OpenTelemetry 1.49, a log record has its event name in the {@code event.name} attribute.
  */
 @NullMarked
 package dev.braid.opentelemetry;

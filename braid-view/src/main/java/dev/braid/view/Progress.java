@@ -26,6 +26,7 @@ import java.util.List;
  *
  * <p>Progress is written to standard error and occupies the bottom row of the terminal, while task output scrolls above it. A summary is
  * printed when the run finishes. Runs shorter than 0.3 seconds show no progress. {@code NO_COLOR} is respected.
+ * The count of tasks that are done includes the failed ones.
  *
  * <p>The line is redrawn three times a second, each time after querying the terminal size with {@code stty}. Resizing the terminal may
  * leave one stale progress line in the output. The bottom row stays reserved after Ctrl-Z, and after {@code kill -9} until you run

@@ -46,6 +46,10 @@ public final class KafkaLoop {
      *
      * <p>Auto-commit is always off, because it would commit a failed poll. {@code auto.offset.reset=latest} applies only to a topic for
      * which the group has no offsets. Otherwise, the loop uses {@code earliest}, so that it does not skip an added partition's records.
+     * With {@code by_duration}, a partition that has no recent record starts at its end.
+     *
+     * <p>If a rebalance, an eviction or an outage prevents a commit, the loop logs a warning and polls again. It also waits out an outage
+     * at startup.
      *
      * @param config the consumer's settings, as a map or {@code Properties}. Choose {@code max.poll.records} so that a poll finishes within
      *     {@code max.poll.interval.ms}

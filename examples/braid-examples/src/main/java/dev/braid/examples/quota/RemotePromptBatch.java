@@ -37,6 +37,7 @@ public final class RemotePromptBatch {
     /** Returns the outcome of each prompt, in input order. */
     public List<Outcome<Answer>> askAll(List<Prompt> prompts) throws InterruptedException {
         RemoteFanOut remote = FanOut.unlimited().on(cluster);
+        // Each remote call has its own slots on the members, so only the local policy's limit bounds the concurrency.
         return FanOut.limit(32).withRate(tokens).withRetry(RETRY).outcomes(prompts, prompt -> {
             try {
                 Answer answer = remote.map(List.of(prompt), ask).getFirst();

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * deleting the rows from earlier versions of its files. Files are identified by name, so repair them in place, and never reuse a name.
  *
  * <p>{@code java dev.braid.examples.pipelines.logs.LogsToDatabase DIR JDBC-URL} reads all {@code .gz} files in the directory.
+ * For an H2 file database, add {@code ;DB_CLOSE_ON_EXIT=FALSE} to the URL, or SIGTERM can lose committed rows.
  */
 public final class LogsToDatabase {
 
