@@ -11,7 +11,6 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.Scope;
 import dev.braid.TaskFunction;
-import dev.braid.TaskRunnable;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.LogRecorder;
 import dev.braid.support.Simulation;
@@ -25,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Tests keys that a per-key limit cannot simply pass to {@code equals}: arrays and null. */
+/** Tests keys that a per-key limit or a stage cannot simply pass to {@code equals}: arrays and null. */
 class UnusualKeysTest {
 
     private static final FanOut POLICY = FanOut.limit(4);
@@ -56,22 +56,34 @@ class UnusualKeysTest {
             named("parallelPer", (key, task) -> Pipeline.from(VERSIONS).parallelPer(key::apply, POLICY, task).count()),
             named("dropFailed", (key, task) -> Pipeline.from(VERSIONS).parallelPer(key::apply, POLICY, task).dropFailed(_ -> {}).count()));
 
-    /** The warning is logged once per lambda, so each stage has its own lambda. */
-    static final List<Named<TaskRunnable<Exception>>> WARNED = List.of(
-            named("groupBy", () -> Pipeline.from(VERSIONS).groupBy(_ -> newKey(), 4, (_, group) -> group).count()),
-            named("distinct", () -> Pipeline.from(VERSIONS).distinct(_ -> newKey()).count()),
-            named("distinctWithin", () -> Pipeline.from(VERSIONS).distinctWithin(2, _ -> newKey()).count()));
+    static final List<Named<UnaryOperator<Pipeline<byte[]>>>> KEYED_STAGES = List.of(
+            named("groupBy", keys -> keys.groupBy(key -> key, 4, (_, group) -> group)),
+            named("distinct", Pipeline::distinct),
+            named("distinct by key", keys -> keys.distinct(key -> key)),
+            named("distinctWithin", keys -> keys.distinctWithin(2)),
+            named("distinctWithin by key", keys -> keys.distinctWithin(2, key -> key)),
+            named("distinct in flatMap", keys -> keys.flatMap(key -> Pipeline.from(List.of(key)).distinct())));
 
     @RegisterExtension
     final LogRecorder log = new LogRecorder();
 
     @ParameterizedTest
-    @FieldSource("WARNED")
-    void a_function_that_returns_byte_arrays_causes_one_warning_with_the_remedy(TaskRunnable<Exception> form) throws Exception {
-        form.run();
-        form.run();
+    @FieldSource("KEYED_STAGES")
+    void a_stage_refuses_an_array_key_even_if_failed_elements_are_dropped(UnaryOperator<Pipeline<byte[]>> stage) {
+        Pipeline<byte[]> keyed = stage.apply(Pipeline.from(List.of(newKey(), newKey())));
 
-        assertThat(log.messages()).singleElement().asString().contains("ByteBuffer.wrap(key)", UnusualKeysTest.class.getName());
+        for (Pipeline<byte[]> pipeline : List.of(keyed, keyed.dropFailed(_ -> {}))) {
+            assertThatThrownBy(pipeline::count).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("ByteBuffer.wrap(key)");
+        }
+    }
+
+    @Test
+    void distinct_compares_wrapped_arrays_by_content_or_by_identity() throws InterruptedException {
+        byte[] shared = newKey();
+        Pipeline<byte[]> keys = Pipeline.from(List.of(shared, shared, newKey()));
+
+        assertThat(keys.distinct(ByteBuffer::wrap).count()).isEqualTo(1);
+        assertThat(keys.distinct(key -> List.of((Object) key)).count()).isEqualTo(2);
     }
 
     @ParameterizedTest
