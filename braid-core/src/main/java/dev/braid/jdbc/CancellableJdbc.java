@@ -129,14 +129,13 @@ public final class CancellableJdbc {
      * sees only the SQL that the server is running at that moment, so it may stop a procedure or script during a query. With a multi-host
      * URL, MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
      *
-     * <p><b>With DuckDB, use a wrapped connection and {@link Context#callInterruptibly} instead.</b> A cancel request can stop the BEGIN or
-     * COMMIT that the driver adds to a batch or a transaction. Unless the wrapper repairs that, later transactions cannot roll back.
-     *
      * <p>If a cancel request has stopped PostgreSQL's wait for a synchronous standby, the function sees a successful write, but this method
      * throws the context's exception. Braid checks only the statement's last execution, so do not close the statement in the function.
      *
      * @throws dev.braid.DeadlineExceededException if the deadline had passed before the call
      * @throws dev.braid.CancelledException if the context was cancelled for another reason before the call
+     * @throws IllegalArgumentException if the database is DuckDB, where a cancel request can stop the BEGIN or COMMIT that the driver adds,
+     *     so that later transactions cannot roll back. Use a wrapped connection and {@link Context#callInterruptibly} instead
      * @throws X if {@code function} throws it, including the driver's exception for a cancelled statement
      */
     public static <S extends Statement, R extends @Nullable Object, X extends Exception> R call(

@@ -19,6 +19,7 @@ final class UnwrappedStatement implements CancelTarget {
         this.statement = statement;
         try {
             connection = statement.getConnection();
+            refuseDuckDb(connection);
             mySql = MySqlSession.of(connection);
             if (mySql != null) {
                 inTransaction = !connection.getAutoCommit();
@@ -28,6 +29,23 @@ final class UnwrappedStatement implements CancelTarget {
             }
         } catch (SQLException closed) {
             // using the statement will report that
+        }
+    }
+
+    /** The wrapper repairs the damage in {@link DriverQuirks}, but to do that, it must see each execution and transaction. */
+    private static void refuseDuckDb(Connection connection) {
+        if (isDuckDb(connection)) {
+            throw new IllegalArgumentException("CancellableJdbc.call: a DuckDB statement is not allowed, because cancelling it can truncate"
+                    + " its result or turn off the connection's transactions; execute it on a connection from CancellableJdbc.wrap,"
+                    + " in a task or in Context.callInterruptibly");
+        }
+    }
+
+    private static boolean isDuckDb(Connection connection) {
+        try {
+            return connection.getMetaData().getDatabaseProductName().equals("DuckDB");
+        } catch (SQLException | RuntimeException broken) {
+            return false;
         }
     }
 

@@ -89,11 +89,10 @@ public final class OutgoingJdbc {
      * <p>Interrupting a virtual thread closes the socket from which the thread is reading. To keep the connection open, obtain it from a
      * {@linkplain CancellableJdbc#wrap(javax.sql.DataSource) wrapped data source}.
      *
-     * <p><b>Do not use this method with DuckDB,</b> for the reason given in {@link CancellableJdbc#call}.
-     *
      * @return the result of {@code function}
      * @throws dev.braid.DeadlineExceededException if the deadline has already passed
      * @throws dev.braid.CancelledException if the context is already cancelled for another reason
+     * @throws IllegalArgumentException if the database is DuckDB, for the reason given in {@link CancellableJdbc#call}
      * @throws SQLException if setting the query timeout fails, unless the driver simply does not support timeouts
      * @throws X if {@code function} throws it, including as a result of cancelling the statement
      */

@@ -79,6 +79,19 @@ class DuckDbTest {
     }
 
     @Test
+    void CancellableJdbc_call_refuses_a_statement_before_it_runs() throws Exception {
+        for (Connection connection : List.of(driver, CancellableJdbc.wrap(driver))) {
+            try (Statement statement = connection.createStatement()) {
+                assertThatThrownBy(() -> CancellableJdbc.call(statement, s -> s.execute("insert into orders values (2)")))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContainingAll("DuckDB", "Context.callInterruptibly");
+            }
+        }
+
+        assertThat(countRows(driver, "from orders")).isEqualTo(1);
+    }
+
+    @Test
     void a_write_that_finishes_despite_a_cancel_request_returns_its_rows_and_can_be_committed() throws Exception {
         cancelAsExecutionFinishes("insert into orders values (2), (3) returning id").commit();
 
