@@ -126,6 +126,16 @@ public final class DiscardHandler {
                 return rule.action;
             }
         }
+        return closes && value != null && ResponseBodies.isResponse(value) ? bodyAction(value) : null;
+    }
+
+    /** Extends {@link #CLOSE} to an HTTP response. This comes last, so that it never shadows the user's own action for responses. */
+    private @Nullable TaskConsumer<Object, ?> bodyAction(Object response) {
+        for (Rule rule : rules) {
+            if (rule.action.equals(CLOSE) && rule.applies.test(response)) {
+                return ResponseBodies::close;
+            }
+        }
         return null;
     }
 
