@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the tasks that callers send to a cluster member. This thread-safe class is for {@link Engine} implementations; applications do not
  * need it.
  *
- * <p><b>Tasks are code,</b> so a server requires a {@link ClusterSecret}, unless it is created by {@link #withoutSecret}.
+ * <p>Tasks are code, so a server requires a {@link ClusterSecret}, unless it is created by {@link #withoutSecret}.
  */
 public final class TaskServer implements AutoCloseable {
 
