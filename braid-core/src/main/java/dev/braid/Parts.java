@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * throws an {@link IllegalStateException} if parts wait for each other, or if waiting parts occupy the whole concurrency limit. Where such
  * a deadlock is possible but not certain, for example in a hedge or a nested call, the task timeout keeps running instead.
  *
- * <p>A {@link Rate} counts an attempt when it starts, which is before any such wait. When a slow dependency recovers, the waiting parts of
- * many calls would reach their service together and exceed its quota. So apply the rate after the wait, in a nested call, or wait in the
- * block before you start the part.
+ * <p>A {@link Rate} counts an attempt when it starts, which is before any such wait. <b>When a slow dependency recovers, the waiting parts
+ * of many calls can reach their service together and exceed its quota.</b> So apply the rate after the wait, in a nested call, or wait in
+ * the block before you start the part.
  *
  * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
  * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside that part.

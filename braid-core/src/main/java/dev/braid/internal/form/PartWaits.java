@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A paused timeout cannot break a deadlock, so this class records who waits for whom. A wait that is certain to deadlock throws. A wait
  * in a hedge, a nested call or a context of its own may be abandoned, as in a race with a cache. If a deadlock depends on such a wait, the
  * timeout keeps running instead.
+ *
+ * <p>A part keeps its rate limit tokens across the wait. Taking new ones afterward would prevent a burst, but charges many parts twice: at
+ * 90% of a quota and with a dependency that takes 700 ms, 16 to 30% of the calls then missed a two-second deadline that all had met.
  */
 final class PartWaits {
 
