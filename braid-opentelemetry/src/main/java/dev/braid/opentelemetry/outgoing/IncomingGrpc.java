@@ -13,9 +13,8 @@ import io.grpc.ServerInterceptor;
  * <ul>
  * <li>If the RPC is cancelled or its deadline passes, the handler's runs are cancelled and their tasks are not retried. The handler's own
  *     thread is not interrupted.
- * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. As with any propagator, that context might not be visible
- *     to collectors, discard handlers or the input's iterator. If an iterator makes gRPC calls, for example to fetch pages, attach gRPC's
- *     context inside the iterator yourself.
+ * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. So do the call's iterator, collector and discard
+ *     actions.
  * <li>Executor tasks, {@linkplain Context#detached() detached contexts} and {@linkplain Context#shielded() shields} see the gRPC context's
  *     keys, without the deadline or cancellation. The same applies to tasks started by the RPC's cancel and close handlers. Tasks on a
  *     cluster see no keys.

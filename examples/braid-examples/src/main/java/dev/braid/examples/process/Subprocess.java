@@ -12,8 +12,7 @@ import java.util.stream.Stream;
  * Runs a child process in a task, and kills it and its descendants if the task fails or is cancelled.
  *
  * <p>An interrupt does not abort a read from a process, so an {@code onCancel} action kills the process to unblock the task. A shell's
- * children must be killed too, because they keep the pipe open. The {@code finally} block covers failures, and the case in which the
- * interrupted task closes the registration before the action has run.
+ * children must be killed too, because they keep the pipe open. The {@code finally} block covers failures.
  *
  * <p>Java cannot kill a process tree atomically. A descendant survives if it starts during the kill, or if its parent has already exited.
  * The task may then wait until that descendant closes the pipe.
