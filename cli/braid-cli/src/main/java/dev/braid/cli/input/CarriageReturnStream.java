@@ -1,76 +1,54 @@
 package dev.braid.cli.input;
 
+import dev.braid.cli.text.Bytes;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 
-/**
- * Converts CR to LF in text that contains no LF. Not thread-safe.
- *
- * <p>The text is buffered until the first LF or the end of the input, so that the result does not depend on read sizes. To bound memory
- * use, the search for an LF stops at the maximum line length. If no LF has appeared by then, CR, LF and CRLF are all treated as line
- * endings.
- */
+/** Converts CR and CRLF to LF, for files that end their lines with CR, as some spreadsheets do. Not thread-safe. */
 final class CarriageReturnStream extends ChunkStream {
 
-    private final InputStream text;
-    private final byte[] buffer = new byte[65_536];
-    private boolean isDecided;
-    private boolean hasLineFeed;
-    private boolean isAfterCarriageReturn;
-    private boolean isEnd;
+    private static final int CHUNK_BYTES = 65_536;
 
-    CarriageReturnStream(InputStream text) {
+    private final InputStream text;
+    private final byte[] buffer = new byte[CHUNK_BYTES];
+    private byte previous;
+
+    private CarriageReturnStream(InputStream text) {
         this.text = text;
+    }
+
+    /**
+     * Returns the text unchanged if it has an LF within the maximum line length, because a file name may contain a CR, and converted
+     * otherwise. Blocks until that is known, so that the result does not depend on read sizes.
+     */
+    static InputStream toLineFeeds(InputStream text) throws IOException {
+        var beginning = new ByteArrayOutputStream();
+        byte[] piece = new byte[CHUNK_BYTES];
+        boolean hasLineFeed = false;
+        int left = Limits.MAX_LINE_BYTES + 1;
+        for (int count; !hasLineFeed && left > 0 && (count = text.read(piece, 0, Math.min(piece.length, left))) >= 0; left -= count) {
+            beginning.write(piece, 0, count);
+            hasLineFeed = Bytes.of(piece, 0, count).latin1().contains("\n");
+        }
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(beginning.toByteArray()), text);
+        return hasLineFeed ? all : new CarriageReturnStream(all);
     }
 
     @Override
     void readChunk() throws IOException {
-        if (!isDecided) {
-            isDecided = true;
-            byte[] beginning = readBeginning();
-            setChunk(beginning, convert(beginning, beginning.length));
-            return;
-        }
         int length = 0;
-        while (length == 0 && !isEnd) {
-            length = convert(buffer, fillBuffer());
+        for (int count; length == 0 && (count = text.read(buffer)) >= 0; ) {
+            for (int i = 0; i < count; i++) {
+                byte b = buffer[i];
+                if (b != '\n' || previous != '\r') {
+                    buffer[length++] = b == '\r' ? (byte) '\n' : b;
+                }
+                previous = b;
+            }
         }
         setChunk(buffer, length);
-    }
-
-    private byte[] readBeginning() throws IOException {
-        var beginning = new ByteArrayOutputStream();
-        while (!hasLineFeed && !isEnd && beginning.size() <= Limits.MAX_LINE_BYTES) {
-            int count = fillBuffer();
-            int searched = Math.min(count, Limits.MAX_LINE_BYTES + 1 - beginning.size());
-            for (int i = 0; i < searched && !hasLineFeed; i++) {
-                hasLineFeed = buffer[i] == '\n';
-            }
-            beginning.write(buffer, 0, count);
-        }
-        return beginning.toByteArray();
-    }
-
-    private int fillBuffer() throws IOException {
-        int count = text.read(buffer);
-        isEnd = count < 0;
-        return Math.max(0, count);
-    }
-
-    /** Converts line endings in place and returns the new length. */
-    private int convert(byte[] bytes, int count) {
-        if (hasLineFeed) {
-            return count;
-        }
-        int length = 0;
-        for (int i = 0; i < count; i++) {
-            byte b = bytes[i];
-            if (b != '\n' || !isAfterCarriageReturn) {
-                bytes[length++] = b == '\r' ? (byte) '\n' : b;
-            }
-            isAfterCarriageReturn = b == '\r';
-        }
-        return length;
     }
 }

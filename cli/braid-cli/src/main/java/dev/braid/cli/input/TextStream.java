@@ -55,7 +55,7 @@ public final class TextStream extends ChunkStream {
     private InputStream utf8() throws IOException {
         if (utf8 == null) {
             InputStream decoded = Utf16Stream.toUtf8(original);
-            utf8 = mode == Separator.Mode.TEXT_WITH_CR_FALLBACK ? new CarriageReturnStream(decoded) : decoded;
+            utf8 = mode == Separator.Mode.TEXT_WITH_CR_FALLBACK ? CarriageReturnStream.toLineFeeds(decoded) : decoded;
         }
         return utf8;
     }
