@@ -6,22 +6,24 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.SequenceInputStream;
-import java.nio.charset.Charset;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Converts UTF-16 text, as saved by Notepad and PowerShell, to UTF-8. Not thread-safe. */
+/**
+ * Converts UTF-16 text, as saved by Notepad and PowerShell, to UTF-8. Not thread-safe.
+ *
+ * <p>Commons IO's {@code BOMInputStream} and {@code ReaderInputStream} would block for more input while whole lines are waiting to run.
+ */
 final class Utf16Stream extends ChunkStream {
 
-    // The bytes of the byte order mark: FF FE for little endian, FE FF for big endian.
-    private static final byte MARK_FF = (byte) 0xff;
-    private static final byte MARK_FE = (byte) 0xfe;
+    private static final char MARK = '\ufeff';
     private static final int FIRST_READ = 65_536;
 
     private final Reader reader;
     private final char[] chars = new char[16_384];
 
-    private Utf16Stream(InputStream in, Charset charset) {
-        this.reader = new InputStreamReader(in, charset);
+    private Utf16Stream(InputStream in) {
+        this.reader = new InputStreamReader(in, StandardCharsets.UTF_16); // takes the byte order from the mark
     }
 
     /**
@@ -34,14 +36,12 @@ final class Utf16Stream extends ChunkStream {
         if (count < 0) {
             return nullInputStream(); // reading from a terminal again after EOF would wait for new input
         }
-        if (count == 1 && (first[0] == MARK_FF || first[0] == MARK_FE)) {
-            count += Math.max(0, in.read(first, 1, first.length - 1));
+        if (count == 1 && Byte.toUnsignedInt(first[0]) >= 0xfe) {
+            count += Math.max(0, in.read(first, 1, first.length - 1)); // the rest of the mark may follow
         }
-        boolean isLittleEndian = count > 1 && first[0] == MARK_FF && first[1] == MARK_FE;
-        boolean isBigEndian = count > 1 && first[0] == MARK_FE && first[1] == MARK_FF;
-        int from = isLittleEndian || isBigEndian ? 2 : 0;
-        InputStream all = new SequenceInputStream(new ByteArrayInputStream(first, from, count - from), in);
-        return from == 0 ? all : new Utf16Stream(all, isLittleEndian ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE);
+        char start = ByteBuffer.wrap(first).getChar();
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(first, 0, count), in);
+        return start == MARK || start == Character.reverseBytes(MARK) ? new Utf16Stream(all) : all;
     }
 
     @Override
