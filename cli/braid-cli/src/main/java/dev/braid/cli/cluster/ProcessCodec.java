@@ -5,6 +5,8 @@ import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,15 +30,19 @@ final class ProcessCodec {
     private ProcessCodec() {}
 
     static byte[] write(ProcessRequest request) {
-        Output out = new Output().putWords(request.command());
-        out.putInt(request.variables().size());
-        request.variables().forEach((name, value) -> out.putText(name).putText(value));
-        return out.putDuration(request.grace())
-                .putDuration(request.timeout().orElse(Duration.ZERO))
-                .putDuration(request.slotWait())
-                .putWords(request.fallback())
-                .putLong(request.reservation())
-                .toArray();
+        return encode(out -> {
+            putWords(out, request.command());
+            out.writeInt(request.variables().size());
+            for (Map.Entry<String, String> variable : request.variables().entrySet()) {
+                putBytes(out, Bytes.of(variable.getKey()));
+                putBytes(out, Bytes.of(variable.getValue()));
+            }
+            putDuration(out, request.grace());
+            putDuration(out, request.timeout().orElse(Duration.ZERO));
+            putDuration(out, request.slotWait());
+            putWords(out, request.fallback());
+            out.writeLong(request.reservation());
+        });
     }
 
     static ProcessRequest readRequest(byte[] bytes) {
@@ -52,29 +58,21 @@ final class ProcessCodec {
     }
 
     static byte[] write(ProcessReply reply) {
-        Output out = switch (reply) {
-            case ProcessReply.Ended ended -> new Output()
-                    .putInt(ENDED)
-                    .putText(ended.member())
-                    .putBytes(ended.file())
-                    .putInt(ended.pid())
-                    .putInt(ended.end().termination().exitStatus())
-                    .putInt(ended.end().termination().signal())
-                    .putInt(ended.end().wasStopped() ? 1 : 0)
-                    .putInt(ended.end().leftBackgroundProcesses() ? 1 : 0)
-                    .putLong(ended.output())
-                    .putBytes(ended.out().bytes())
-                    .putLong(ended.out().size())
-                    .putBytes(ended.err().bytes())
-                    .putLong(ended.err().size())
-                    .putDuration(ended.end().signalWait());
-            case ProcessReply.Busy() -> new Output().putInt(BUSY);
-            case ProcessReply.Interrupted() -> new Output().putInt(INTERRUPTED);
-            case ProcessReply.NotStarted(int exitStatus, String message, boolean isShortage) ->
-                    new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message).putInt(isShortage ? 1 : 0);
-            case ProcessReply.NotStored(String message) -> new Output().putInt(NOT_STORED).putText(message);
-        };
-        return out.toArray();
+        return encode(switch (reply) {
+            case ProcessReply.Ended ended -> out -> putEnded(out, ended);
+            case ProcessReply.Busy() -> out -> out.writeInt(BUSY);
+            case ProcessReply.Interrupted() -> out -> out.writeInt(INTERRUPTED);
+            case ProcessReply.NotStarted(int exitStatus, String message, boolean isShortage) -> out -> {
+                out.writeInt(NOT_STARTED);
+                out.writeInt(exitStatus);
+                putBytes(out, Bytes.of(message));
+                out.writeInt(isShortage ? 1 : 0);
+            };
+            case ProcessReply.NotStored(String message) -> out -> {
+                out.writeInt(NOT_STORED);
+                putBytes(out, Bytes.of(message));
+            };
+        });
     }
 
     static ProcessReply readReply(byte[] bytes) {
@@ -88,6 +86,33 @@ final class ProcessCodec {
             case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
             default -> throw new IllegalArgumentException("a member sent a reply of unknown kind " + kind);
         };
+    }
+
+    private static byte[] encode(Encoder encoder) {
+        var bytes = new ByteArrayOutputStream(256);
+        try {
+            encoder.writeTo(new DataOutputStream(bytes));
+        } catch (IOException e) {
+            throw new AssertionError(e); // writing to an array cannot fail
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void putEnded(DataOutputStream out, ProcessReply.Ended ended) throws IOException {
+        out.writeInt(ENDED);
+        putBytes(out, Bytes.of(ended.member()));
+        putBytes(out, ended.file());
+        out.writeInt(ended.pid());
+        out.writeInt(ended.end().termination().exitStatus());
+        out.writeInt(ended.end().termination().signal());
+        out.writeInt(ended.end().wasStopped() ? 1 : 0);
+        out.writeInt(ended.end().leftBackgroundProcesses() ? 1 : 0);
+        out.writeLong(ended.output());
+        putBytes(out, ended.out().bytes());
+        out.writeLong(ended.out().size());
+        putBytes(out, ended.err().bytes());
+        out.writeLong(ended.err().size());
+        putDuration(out, ended.end().signalWait());
     }
 
     private static ProcessReply.Ended getEnded(ByteBuffer in) {
@@ -104,8 +129,20 @@ final class ProcessCodec {
         return new ProcessReply.Ended(member, file, pid, end, output, out, err);
     }
 
+    private static void putDuration(DataOutputStream out, Duration duration) throws IOException {
+        out.writeLong(duration.toSeconds());
+        out.writeInt(duration.toNanosPart());
+    }
+
     private static Duration getDuration(ByteBuffer in) {
         return Duration.ofSeconds(in.getLong(), in.getInt());
+    }
+
+    private static void putWords(DataOutputStream out, List<Bytes> words) throws IOException {
+        out.writeInt(words.size());
+        for (Bytes word : words) {
+            putBytes(out, word);
+        }
     }
 
     private static List<Bytes> getWords(ByteBuffer in) {
@@ -116,48 +153,19 @@ final class ProcessCodec {
         return words;
     }
 
+    private static void putBytes(DataOutputStream out, Bytes bytes) throws IOException {
+        out.writeInt(bytes.latin1().length());
+        out.write(bytes.toArray());
+    }
+
     private static Bytes getBytes(ByteBuffer in) {
         byte[] bytes = new byte[in.getInt()];
         in.get(bytes);
         return Bytes.of(bytes, 0, bytes.length);
     }
 
-    /** A growable buffer that writes values in the format that {@link ByteBuffer} reads. */
-    private static final class Output {
+    private interface Encoder {
 
-        private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);
-
-        Output putInt(int number) {
-            out.writeBytes(new byte[] {(byte) (number >> 24), (byte) (number >> 16), (byte) (number >> 8), (byte) number});
-            return this;
-        }
-
-        Output putLong(long number) {
-            return putInt((int) (number >> Integer.SIZE)).putInt((int) number);
-        }
-
-        Output putDuration(Duration duration) {
-            return putLong(duration.toSeconds()).putInt(duration.toNanosPart());
-        }
-
-        Output putBytes(Bytes bytes) {
-            putInt(bytes.latin1().length());
-            out.writeBytes(bytes.toArray());
-            return this;
-        }
-
-        Output putWords(List<Bytes> words) {
-            putInt(words.size());
-            words.forEach(this::putBytes);
-            return this;
-        }
-
-        Output putText(String text) {
-            return putBytes(Bytes.of(text));
-        }
-
-        byte[] toArray() {
-            return out.toByteArray();
-        }
+        void writeTo(DataOutputStream out) throws IOException;
     }
 }
