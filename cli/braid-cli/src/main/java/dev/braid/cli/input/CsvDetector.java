@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * <p>If the header contains no separator, the table has one column. Otherwise, the detector picks the separator that gives all rows the
  * same number of fields or, failing that, the only separator that occurs. Values such as URLs often contain a semicolon or a vertical bar,
- * so a table without a header is read as comma-separated unless the other separator occurs in most of the sampled rows.
+ * so without a header, a separator other than the comma must occur in most of the sampled rows. Anything else is ambiguous.
  */
 final class CsvDetector {
 
@@ -46,11 +46,6 @@ final class CsvDetector {
         return candidates.stream().allMatch(candidate -> candidate.rows > 0 && !candidate.startsWithOpenQuote) && syntax().isPresent();
     }
 
-    /** Returns whether the table has no header, and several separators split the sampled rows evenly. */
-    boolean isTied() {
-        return !header.isPresent() && regularCandidates().size() > 1;
-    }
-
     /** Returns the detected syntax, or empty if it is ambiguous. */
     Optional<CsvSyntax> syntax() {
         if (hasHeaderOfOneColumn()) {
@@ -66,7 +61,7 @@ final class CsvDetector {
             return possible.isEmpty() ? Optional.of(CsvSyntax.COMMA) : Optional.empty();
         }
         Candidate only = possible.getFirst();
-        return Optional.of(2 * only.splitRows > only.rows || isTrusted(only) ? only.syntax : CsvSyntax.COMMA);
+        return 2 * only.splitRows > only.rows || isTrusted(only) ? Optional.of(only.syntax) : Optional.empty();
     }
 
     /** Returns the error for an ambiguous separator. */
@@ -82,6 +77,11 @@ final class CsvDetector {
             hasRow |= candidate.addRow();
         }
         return hasRow;
+    }
+
+    /** Returns whether the table has no header, and several separators split the sampled rows evenly. */
+    private boolean isTied() {
+        return !header.isPresent() && regularCandidates().size() > 1;
     }
 
     private boolean hasHeaderOfOneColumn() {

@@ -3,20 +3,18 @@ package dev.braid.cli.input;
 import dev.braid.cli.input.CsvRows.Row;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/** Splits rows into fields. Warns once if a table is read as a single column but appears to have several. Not thread-safe. */
+/** Splits rows into fields. Not thread-safe. */
 final class CsvSplitter {
 
-    private final Consumer<String> warn;
-    private boolean mayWarn;
+    /** Whether nothing has confirmed the separator yet: neither {@code --colsep}, nor a header, nor a row that it splits. */
+    private boolean isUnconfirmed;
 
-    CsvSplitter(Optional<CsvSyntax> given, Header header, Consumer<String> warn) {
-        this.warn = warn;
-        this.mayWarn = given.isEmpty() && !header.isPresent(); // a header leaves no doubt about the number of columns
+    CsvSplitter(Optional<CsvSyntax> given, Header header) {
+        this.isUnconfirmed = given.isEmpty() && !header.isPresent();
     }
 
-    /** @throws InputException if the job's content is not one valid row */
+    /** @throws InputException if the job's content is not one valid row, or shows that the separator is ambiguous */
     Job split(Job job, CsvSyntax syntax) {
         String text = job.content().latin1() + "\n";
         var rows = new CsvRows(text, syntax);
@@ -25,11 +23,11 @@ final class CsvSplitter {
         if (!problem.isEmpty()) {
             throw new InputException(job.toShortString() + " " + problem);
         }
-        mayWarn &= row.fields().size() == 1;
-        if (mayWarn) {
+        isUnconfirmed &= row.fields().size() == 1;
+        if (isUnconfirmed) {
             CsvSyntax.USUAL.stream().filter(other -> splits(other, text)).findFirst().ifPresent(other -> {
-                mayWarn = false;
-                warn.accept(job + " is read as one column, because not every row contains a separator; to split it, use " + other.option());
+                throw new InputException(job.toShortString() + " may have several columns, unlike the rows before it; use "
+                        + other.option() + " to split it, or " + syntax.option() + " to keep it whole");
             });
         }
         return job.withArguments(row.fields());

@@ -104,7 +104,7 @@ public sealed interface LineFormat {
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             InputGuard guard = InputGuard.of(in);
             var records = new CsvStream(new TextStream(in, Separator.Mode.RECORDS), this, header, guard);
-            var splitter = new CsvSplitter(syntax, header, warn);
+            var splitter = new CsvSplitter(syntax, header);
             var rows = new StreamSource(records, CsvStream.RECORD_END, Header.NONE, guard);
             return new MappedSource(rows, row -> splitter.split(row, records.syntax()));
         }
@@ -112,16 +112,13 @@ public sealed interface LineFormat {
         @Override
         public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             CsvSyntax found = syntax.orElseGet(() -> detect(lines, header));
-            var splitter = new CsvSplitter(syntax, header, warn);
+            var splitter = new CsvSplitter(syntax, header);
             return new MappedSource(ListSource.of(lines), row -> splitter.split(row, found));
         }
 
         private static CsvSyntax detect(List<Bytes> lines, Header header) {
             var detector = new CsvDetector(lines.stream().map(line -> line.latin1() + "\n").collect(Collectors.joining()), header);
-            if (detector.isTied()) {
-                throw detector.ambiguity();
-            }
-            return detector.syntax().orElse(CsvSyntax.COMMA);
+            return detector.syntax().orElseThrow(detector::ambiguity);
         }
     }
 }

@@ -25,13 +25,31 @@ class InputSplittingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"c a;b", "c a\tb", "c a|b", "a;b c", "a\tb c", "a|b c d"})
-    void single_column_CSV_without_a_header_is_not_split_and_causes_one_warning(String values) throws UsageException {
+    void CSV_without_a_header_is_ambiguous_if_few_rows_have_a_separator(String values) throws UsageException {
         for (String list : new String[] {"", " ::: " + values}) {
-            Result result = run(values.replace(' ', '\n'), "--csv echo {1}" + list);
+            String rows = values.replace(' ', '\n') + "\n";
+            Result result = run(rows, "--csv echo {1}" + list);
 
-            assertThat(result.out()).isEqualTo(values.replace(' ', '\n') + "\n");
-            assertThat(result.err()).hasLineCount(1).contains("one column", "--colsep");
+            assertThat(result.status()).isEqualTo(1);
+            assertThat(result.out()).isEmpty();
+            assertThat(result.err()).contains("cannot detect the column separator", "--colsep");
+            assertThat(run(rows, "--csv --colsep , echo {1}" + list)).isEqualTo(new Result(0, rows, ""));
         }
+    }
+
+    @Test
+    void a_separator_after_many_rows_of_one_column_stops_the_run() throws UsageException {
+        Result result = run("a\n".repeat(12) + "b;c\n", "--csv echo {1}");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.out()).doesNotContain("b");
+        assertThat(result.err()).contains("line 13", "--colsep ';' to split it, or --colsep ',' to keep it whole");
+    }
+
+    @Test
+    void rows_with_different_separators_are_ambiguous_in_arguments_as_in_a_file() throws UsageException {
+        assertThat(run("a,b\nc;d\n", "--csv echo {1}").err()).contains("cannot detect the column separator");
+        assertThat(run("", "--csv echo {1} ::: a,b c;d").err()).contains("cannot detect the column separator");
     }
 
     @Test
