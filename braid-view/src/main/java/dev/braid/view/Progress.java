@@ -71,7 +71,7 @@ public final class Progress implements Observer {
         }
         ErrorTerminal terminal = ErrorTerminal.ofProcess();
         ProgressForm form = variables.canRedraw() && terminal.columns() > 0 ? ProgressForm.REDRAWN : ProgressForm.PRINTED;
-        var format = new ProgressLine(variables.style(), variables.glyphs());
+        var format = new ProgressLine(variables.style(), terminal.glyphs());
         var view = new TerminalProgress(terminal, form, format, run -> ProgressLine.printable(run.run().name()) + ": ", System::nanoTime);
         return new Progress(new Recorder(INTERVAL, List.of(view)));
     }

@@ -26,8 +26,14 @@ public record TerminalVariables(UnaryOperator<String> get) {
         return isDumb() || !get.apply("NO_COLOR").isEmpty() ? Style.PLAIN : Style.COLORED;
     }
 
+    /** Returns the glyphs for the command, which always writes UTF-8, and whose JVM may run in another locale than its caller. */
     public Glyphs glyphs() {
-        return isUnicode() ? Glyphs.UNICODE : Glyphs.ASCII;
+        for (String name : new String[] {"LC_ALL", "LC_CTYPE", "LANG"}) {
+            if (!get.apply(name).isEmpty()) {
+                return get.apply(name).matches("(?i).*utf-?8.*") ? Glyphs.UNICODE : Glyphs.ASCII;
+            }
+        }
+        return Glyphs.ASCII;
     }
 
     private boolean isDumb() {
@@ -38,14 +44,5 @@ public record TerminalVariables(UnaryOperator<String> get) {
     public boolean isCi() {
         String ci = get.apply("CI");
         return !ci.isEmpty() && !ci.equals("false") && !ci.equals("0");
-    }
-
-    private boolean isUnicode() {
-        for (String name : new String[] {"LC_ALL", "LC_CTYPE", "LANG"}) {
-            if (!get.apply(name).isEmpty()) {
-                return get.apply(name).matches("(?i).*utf-?8.*");
-            }
-        }
-        return false;
     }
 }

@@ -32,7 +32,8 @@ class ErrorTerminalTest {
     static final class Printer {
 
         public static void main(String[] args) {
-            ErrorTerminal.ofProcess().print("Zoë");
+            ErrorTerminal terminal = ErrorTerminal.ofProcess();
+            terminal.print("Zoë " + terminal.glyphs().full());
         }
     }
 
@@ -54,11 +55,11 @@ class ErrorTerminalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"IBM850, IBM850", "UTF-8, UTF-8", "US-ASCII, UTF-8"})
-    void text_is_written_in_the_encoding_of_standard_error_unless_that_is_ASCII(String property, Charset expected) throws Exception {
-        Process process = ChildJvm.shortLived().options("-Dstderr.encoding=" + property).command(Printer.class).start();
+    @CsvSource({"IBM850, Zoë █", "UTF-8, Zoë █", "ISO-8859-1, Zoë #", "US-ASCII, Zo? #"})
+    void text_and_glyphs_follow_the_encoding_of_standard_error(Charset charset, String expected) throws Exception {
+        Process process = ChildJvm.shortLived().options("-Dstderr.encoding=" + charset).command(Printer.class).start();
 
-        assertThat(process.getInputStream().readAllBytes()).endsWith("Zoë\n".getBytes(expected));
+        assertThat(process.getInputStream().readAllBytes()).endsWith((expected + "\n").getBytes(charset));
         assertThat(process.waitFor()).isZero();
     }
 }
