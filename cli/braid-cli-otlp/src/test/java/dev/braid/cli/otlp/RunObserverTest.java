@@ -189,7 +189,8 @@ class RunObserverTest {
     }
 
     private static EndedProcess ended(Result result) {
-        Optional<Failure> failure = Optional.of(new Failure("3", "exit status 3", "", List.of("no such host"))).filter(_ -> result == Result.FAILURE);
+        Optional<Failure> failure = Optional.of(new Failure("3", "exit status 3", "", List.of("no such host"), Optional.empty()))
+                .filter(_ -> result == Result.FAILURE);
         return new EndedProcess(1, List.of("sh"), Optional.empty(), OptionalInt.empty(), Optional.empty(), result, failure);
     }
 

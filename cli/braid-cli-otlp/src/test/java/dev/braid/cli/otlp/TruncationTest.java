@@ -33,13 +33,14 @@ class TruncationTest {
         String smiles = "\uD83D\uDE00".repeat(600);
 
         assertThat(OtlpTrace.truncate(List.of("a", smiles))).isEqualTo(List.of("a", "\uD83D\uDE00".repeat(499) + "…"));
-        assertThat(CommandFailure.ofJob(4, new Failure("3", "exit status 3", "", List.of(smiles + "a"))))
+        assertThat(CommandFailure.ofJob(4, new Failure("3", "exit status 3", "", List.of(smiles + "a"), Optional.empty())))
                 .hasMessage("line 4: exit status 3\n…" + "\uD83D\uDE00".repeat(499) + "a");
     }
 
     @Test
     void only_the_end_of_a_long_output_is_kept() {
-        CommandFailure failure = CommandFailure.ofJob(4, new Failure("3", "exit status 3", "", List.of("x".repeat(3_000), "no such host")));
+        CommandFailure failure = CommandFailure.ofJob(
+                4, new Failure("3", "exit status 3", "", List.of("x".repeat(3_000), "no such host"), Optional.empty()));
 
         assertThat(failure).hasMessageStartingWith("line 4: exit status 3\n…xxx").hasMessageEndingWith("\nno such host").hasNoSuppressedExceptions();
         assertThat(failure.getMessage()).hasSizeLessThan(1_100);

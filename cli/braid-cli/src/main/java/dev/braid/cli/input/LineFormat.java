@@ -91,10 +91,6 @@ public sealed interface LineFormat {
      */
     record Table(Optional<CsvSyntax> syntax, boolean isLinked) implements LineFormat {
 
-        public Table(Optional<CsvSyntax> syntax) {
-            this(syntax, false);
-        }
-
         @Override
         public Separator separator() {
             return Separator.NEWLINE;

@@ -1,7 +1,5 @@
 package dev.braid.cli.input;
 
-import dev.braid.cli.os.MemoryLimits;
-import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,10 +23,6 @@ public final class LinkedSource extends DerivedSource {
     private long position;
     // The position of the last trailing empty line in any exhausted source. Rows are held back until reading has passed it.
     private long lastEmptyPosition;
-
-    public LinkedSource(List<JobSource> sources) {
-        this(sources, new SpillStore(MemoryLimits.ofLinux(), Bytes.of("/tmp")));
-    }
 
     /** Creates a source that closes {@code store} once its last job has been taken. */
     public LinkedSource(List<JobSource> sources, SpillStore store) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Produces one job per line of a stream. Reads up to 8 MB ahead, so that the number of lines is known early. The text is buffered in raw
  * chunks, because an object per line would take more memory.
  */
-public final class StreamSource implements JobSource {
+final class StreamSource implements JobSource {
 
     /** The number of bytes of an overlong line that are kept for error messages. */
     private static final int SHOWN_BYTES = 1_000;
@@ -36,7 +36,6 @@ public final class StreamSource implements JobSource {
 
     private final Separator separator;
     private final InputGuard guard;
-    private final long maxScannedBytes;
 
     private final ReadAhead<Chunk> ahead = new ReadAhead<>(MAX_BUFFERED_BYTES);
 
@@ -55,24 +54,10 @@ public final class StreamSource implements JobSource {
     /** Whether reading has stopped in the middle of a line, whose rest must not be taken for another line. */
     private boolean isAbandoned;
 
-    /**
-     * Starts reading a file that Braid has written, such as a job log. Unlike in the input of a run, no line is too long to be skipped.
-     *
-     * @param separator the line delimiter, which is optional after the last line
-     */
-    public StreamSource(InputStream in, Separator separator) {
-        this(in, separator, Header.NONE, InputGuard.NONE, Long.MAX_VALUE);
-    }
-
     /** Starts reading. A skipped first line is neither counted nor numbered. A header is returned like any other line. */
     StreamSource(InputStream in, Separator separator, Header header, InputGuard guard) {
-        this(in, separator, header, guard, Limits.MAX_SCANNED_BYTES);
-    }
-
-    private StreamSource(InputStream in, Separator separator, Header header, InputGuard guard, long maxScannedBytes) {
         this.separator = separator;
         this.guard = guard;
-        this.maxScannedBytes = maxScannedBytes;
         InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
         ahead.start(() -> read(lines, header));
     }
@@ -222,7 +207,7 @@ public final class StreamSource implements JobSource {
                 partial.setLength(SHOWN_BYTES);
                 partial.trimToSize();
             }
-            if (length > maxScannedBytes) {
+            if (length > Limits.MAX_SCANNED_BYTES) {
                 isAbandoned = true;
                 throw new InputException(new Job(number + 1, new Bytes(partial.toString()), readAt).toShortString() + " "
                         + Limits.endlessLine() + "; check the input's line endings, or use --pipe to pass data on standard input" + hint());

@@ -65,10 +65,6 @@ public record EndedProcess(
      */
     public record Failure(String type, String message, String detail, List<String> lastLines, Optional<String> location) {
 
-        public Failure(String type, String message, String detail, List<String> lastLines) {
-            this(type, message, detail, lastLines, Optional.empty());
-        }
-
         private Failure withoutText() {
             return new Failure(type, message, "", List.of(), location);
         }

@@ -83,7 +83,7 @@ class CsvTest {
     void a_job_keeps_the_text_of_its_row() {
         var table = new ByteArrayInputStream(Bytes.of("a, \"b\"\"\"\r\"c\r\nd\",\r\r\ne,f").toArray());
 
-        assertThat(new Input(new LineFormat.Table(Optional.empty()).read(table, Header.NONE, _ -> {}))).toIterable()
+        assertThat(new Input(new LineFormat.Table(Optional.empty(), false).read(table, Header.NONE, _ -> {}))).toIterable()
                 .extracting(job -> job.content().text())
                 .containsExactly("a, \"b\"\"\"", "\"c\r\nd\",", "e,f");
     }
@@ -132,7 +132,7 @@ class CsvTest {
                 return super.read(bytes, from, Math.min(length, 3)); // short reads split the records at arbitrary points
             }
         };
-        new Input(new LineFormat.Table(syntax).read(slow, Header.NONE, _ -> {}))
+        new Input(new LineFormat.Table(syntax, false).read(slow, Header.NONE, _ -> {}))
                 .forEachRemaining(job -> records.add(job.arguments().stream().map(Bytes::text).toList()));
         return records;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormatDetectionTest {
 
     private static final LineFormat LIST = new LineFormat.Whole(Separator.NEWLINE_OR_CR);
-    private static final LineFormat TABLE = new LineFormat.Table(Optional.empty());
+    private static final LineFormat TABLE = new LineFormat.Table(Optional.empty(), false);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 65_536})
@@ -59,7 +59,7 @@ class FormatDetectionTest {
         assertAvailableAfter(TABLE, Header.NONE, "a,b\n");
         assertAvailableAfter(TABLE, Header.NONE, "a;b\n");
         assertAvailableAfter(TABLE, Header.FIRST_LINE, "a;b\n");
-        assertAvailableAfter(new LineFormat.Table(Optional.of(new CsvSyntax(';'))), Header.NONE, "a;b\n");
+        assertAvailableAfter(new LineFormat.Table(Optional.of(new CsvSyntax(';')), false), Header.NONE, "a;b\n");
     }
 
     @Test

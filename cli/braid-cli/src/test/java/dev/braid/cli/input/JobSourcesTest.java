@@ -3,6 +3,7 @@ package dev.braid.cli.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.os.MemoryLimits;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -44,7 +45,8 @@ class JobSourcesTest {
     @Test
     void a_list_that_is_closed_early_does_not_count_as_shorter() throws IOException {
         try (var producer = new PipedOutputStream()) {
-            var pairs = new PairedSource(new StreamSource(new PipedInputStream(producer), Separator.NEWLINE), list("1"));
+            var lines = new StreamSource(new PipedInputStream(producer), Separator.NEWLINE, Header.NONE, InputGuard.NONE);
+            var pairs = new PairedSource(lines, list("1"));
 
             pairs.close();
 
@@ -111,9 +113,9 @@ class JobSourcesTest {
 
     @Test
     void linked_inputs_wrap_around_until_the_longest_is_exhausted() {
-        assertThat(shown(new LinkedSource(List.of(text("a\nb\n"), list("1", "2", "3", "4", "5"), list("x")))))
+        assertThat(shown(linked(text("a\nb\n"), list("1", "2", "3", "4", "5"), list("x"))))
                 .containsExactly("1 a 1 x", "2 b 2 x", "3 a 3 x", "4 b 4 x", "5 a 5 x");
-        assertThat(shown(new LinkedSource(List.of(text("a\nb\n"), list())))).isEmpty();
+        assertThat(shown(linked(text("a\nb\n"), list()))).isEmpty();
     }
 
     @Test
@@ -152,12 +154,16 @@ class JobSourcesTest {
         assertThat(input.doneJobCount()).isEqualTo(3);
     }
 
+    private static JobSource linked(JobSource... sources) {
+        return new LinkedSource(List.of(sources), new SpillStore(MemoryLimits.ofLinux(), Bytes.of("/tmp")));
+    }
+
     private static JobSource list(String... lines) {
         return ListSource.of(Stream.of(lines).map(Bytes::of).toList());
     }
 
     private static JobSource text(String text) {
-        return new StreamSource(stream(text), Separator.NEWLINE);
+        return new StreamSource(stream(text), Separator.NEWLINE, Header.NONE, InputGuard.NONE);
     }
 
     private static InputStream stream(String text) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that no input is read or split forever. */
 class LimitsTest {
 
-    private static final LineFormat TABLE = new LineFormat.Table(Optional.empty());
+    private static final LineFormat TABLE = new LineFormat.Table(Optional.empty(), false);
     private static final String BACKTRACKING = "(.*a){20}b";
 
     @ParameterizedTest
@@ -34,13 +34,6 @@ class LimitsTest {
     @Test
     void an_endless_header_for_blocks_is_refused() {
         assertThatThrownBy(() -> Header.FIRST_LINE.read(endless("", "a"))).hasMessageContaining("has no end within 32 MB");
-    }
-
-    @Test
-    void a_job_log_may_have_a_line_of_any_length() {
-        var source = new StreamSource(stream("x".repeat(Limits.MAX_SCANNED_BYTES + 1) + "\nb\n"), Separator.NEWLINE);
-
-        assertThat(new Input(source)).toIterable().hasSize(2);
     }
 
     @ParameterizedTest

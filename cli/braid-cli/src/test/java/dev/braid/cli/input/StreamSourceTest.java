@@ -99,7 +99,7 @@ class StreamSourceTest {
         for (String end : List.of("", "\n", "\n\n")) {
             byte[] bytes = encoding.bytes(String.join("\n", lines) + end);
             for (int seed = 0; seed < 5; seed++) {
-                try (Input input = new Input(new StreamSource(inPieces(bytes, new Random(seed)), Separator.NEWLINE))) {
+                try (Input input = new Input(source(inPieces(bytes, new Random(seed)), Separator.NEWLINE))) {
                     assertThat(all(input)).extracting(job -> job.content().text()).as("%s, seed %s", encoding, seed)
                             .isEqualTo(lines.stream().filter(line -> !line.isEmpty()).toList());
                     assertThat(input.emptyLineCount()).isEqualTo(end.length() == 2 ? 2 : 1);
@@ -122,7 +122,7 @@ class StreamSourceTest {
         }
         byte[] bytes = (String.join("\n", expected) + "\n").getBytes(StandardCharsets.UTF_8);
 
-        try (Input input = new Input(new StreamSource(inPieces(bytes, random), Separator.NEWLINE))) {
+        try (Input input = new Input(source(inPieces(bytes, random), Separator.NEWLINE))) {
             assertThat(all(input)).extracting(job -> job.content().text()).isEqualTo(expected);
             assertThat(input.jobCount()).isEqualTo(expected.size());
         }
@@ -133,7 +133,7 @@ class StreamSourceTest {
         CountDownLatch allIsTaken = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         Iterator<byte[]> reads = List.of("a\nb\ncut of".getBytes(StandardCharsets.UTF_8)).iterator();
-        Input input = new Input(new StreamSource(new InputStream() {
+        Input input = new Input(source(new InputStream() {
             @Override
             public int read() {
                 throw new UnsupportedOperationException();
@@ -206,7 +206,7 @@ class StreamSourceTest {
                 return length;
             }
         };
-        try (Input input = new Input(new StreamSource(endless, Separator.NEWLINE))) {
+        try (Input input = new Input(source(endless, Separator.NEWLINE))) {
             while (reader.get().getState() != Thread.State.WAITING && enough.getCount() > 0) {
                 Thread.sleep(1);
             }
@@ -220,7 +220,7 @@ class StreamSourceTest {
     void closing_wakes_a_thread_waiting_for_a_line() throws Exception {
         try (var writer = new PipedOutputStream();
                 var never = new PipedInputStream(writer)) {
-            Input input = new Input(new StreamSource(never, Separator.NEWLINE));
+            Input input = new Input(source(never, Separator.NEWLINE));
             List<Boolean> results = new ArrayList<>();
             Thread taker = Thread.ofVirtual().start(() -> results.add(input.hasNext()));
             while (taker.getState() != Thread.State.WAITING) {
@@ -270,7 +270,7 @@ class StreamSourceTest {
                 return 2;
             }
         };
-        try (Input input = new Input(new StreamSource(failing, Separator.NEWLINE))) {
+        try (Input input = new Input(source(failing, Separator.NEWLINE))) {
             assertThat(input.next().content().text()).isEqualTo("a");
             assertThatThrownBy(input::hasNext).isInstanceOf(InputException.class)
                     .hasMessage("the input could not be read after line 1: the disk is gone");
@@ -304,7 +304,7 @@ class StreamSourceTest {
     }
 
     private static Input of(String text, Separator separator) {
-        return new Input(new StreamSource(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), separator));
+        return new Input(source(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), separator));
     }
 
     private static String shown(List<Job> jobs) {
@@ -334,7 +334,7 @@ class StreamSourceTest {
 
     @Test
     void a_last_line_without_a_newline_becomes_ready_at_end_of_input() {
-        var source = new StreamSource(new ByteArrayInputStream(Bytes.of("a\nb").toArray()), Separator.NEWLINE);
+        var source = source(new ByteArrayInputStream(Bytes.of("a\nb").toArray()), Separator.NEWLINE);
         assertThat(source.next()).isNotNull();
         for (int polls = 0; polls < 60_000 && !source.isCountFinal(); polls++) {
             LockSupport.parkNanos(1_000_000);
@@ -343,5 +343,9 @@ class StreamSourceTest {
         assertThat(source.isReady()).isTrue();
         assertThat(source.next()).isNotNull();
         assertThat(source.isReady()).isFalse();
+    }
+
+    private static StreamSource source(InputStream in, Separator separator) {
+        return new StreamSource(in, separator, Header.NONE, InputGuard.NONE);
     }
 }

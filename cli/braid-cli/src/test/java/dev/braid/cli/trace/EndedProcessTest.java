@@ -29,7 +29,8 @@ class EndedProcessTest {
     void withoutCommand_removes_the_output_because_error_messages_repeat_the_input() {
         var process = new EndedProcess(
                 7, List.of("cat"), Optional.of(new StartedProcess("/bin/cat", 12)), OptionalInt.of(127), Optional.empty(), Result.FAILURE,
-                Optional.of(new Failure("127", "exit status 127", "s3cret", List.of("cat: s3cret: No such file or directory"))));
+                Optional.of(new Failure(
+                        "127", "exit status 127", "s3cret", List.of("cat: s3cret: No such file or directory"), Optional.empty())));
 
         assertThat(process.withoutCommand().failure()).isEqualTo(failure(""));
     }
@@ -39,6 +40,6 @@ class EndedProcessTest {
     }
 
     private static Optional<Failure> failure(String detail) {
-        return Optional.of(new Failure("127", "exit status 127", detail, List.of()));
+        return Optional.of(new Failure("127", "exit status 127", detail, List.of(), Optional.empty()));
     }
 }
