@@ -276,8 +276,8 @@ final class RunReference {
             new Paragraph("""
                     If several jobs would replace the same regular file with tar, jar or sort -o, the run stops with status 1 before
                     the first job starts (with --pipe or --pipe-part, before the second). This check covers scripts whose other
-                    commands are as simple as echo, cat, gzip or rm. It does not cover --cluster, a --wd with placeholders, or other
-                    programs."""),
+                    commands are as simple as echo, cat, gzip or rm. It does not cover --cluster or other programs. If --wd has
+                    placeholders, it covers only an absolute path that is spelled out, in a command without a wrapper such as sudo."""),
             new Paragraph("""
                     When braid checks whether a program such as rm would take a literal operator or placeholder for a file, it also
                     looks behind wrappers such as sudo and timeout."""));

@@ -6,6 +6,8 @@ import dev.braid.cli.os.FileIdentity;
 import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Trait;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellBuiltins;
 import dev.braid.cli.text.ShellQuoter;
@@ -166,9 +168,16 @@ public final class JobCommand {
     /** Returns the regular file that every job would overwrite, if that can be inferred from the command. */
     public Optional<Bytes> sharedOutput(Job job) {
         return (possibleScript(job).isEmpty() ? programReview : scriptReview).get(job).sharedOutput()
-                .filter(_ -> location == Location.LOCAL && directoryWords(job).allMatch(Word::isFixed))
+                .filter(file -> location == Location.LOCAL && (directoryWords(job).allMatch(Word::isFixed) || ignoresDirectory(file, job)))
                 .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(job)) + file.latin1()))
                         .isPresent());
+    }
+
+    /** Returns whether the path is absolute as typed, unlike {@code $PWD/out}, and no wrapper such as {@code chroot .} can move it. */
+    private boolean ignoresDirectory(Bytes file, Job job) {
+        String text = String.join(" ", typed.template().words(job).stream().flatMap(word -> word.texts().stream()).toList());
+        return file.latin1().startsWith("/") && text.contains(file.latin1())
+                && ProgramTable.mentionedIn(text).noneMatch(profile -> profile.has(Trait.WRAPPER));
     }
 
     /** Returns whether the command or its directory has a placeholder for a single value, such as <code>{1}</code>. */

@@ -62,6 +62,18 @@ class SharedOutputTest {
         assertThat(run("a\nb\n", "--dry-run 'for PATH in {}; do tar cf \"$PATH/all.tar\" .; done'").err()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tar czf OUT {/}", "'sort -o OUT {/}'"})
+    void an_absolute_path_names_the_same_file_in_every_directory(String command) throws Exception {
+        Path out = directory.resolve("out");
+
+        Result result = Command.reading(directory + "/a\n" + directory + "/b\n")
+                .runLine("--wd {//} " + command.replace("OUT", out.toString()));
+
+        assertThat(result.err()).contains("every job would overwrite " + out);
+        assertThat(out).hasContent("earlier\n");
+    }
+
     @Test
     void the_q_option_is_not_suggested_for_a_script() throws Exception {
         assertThat(run("a\nb\n", "'tar cf out {}'").err()).doesNotContain("-q");
@@ -103,6 +115,7 @@ class SharedOutputTest {
         "--cluster localhost:1 --no-secret tar czf out", "tar xf out", "sort -m -o out ./out", "--halt now,success=1 tar czf out",
         "'cd {} && tar cf out .'", "'tar cf out {} && mv out {}.tar'", "'sort -o out {}; cat < out'", "'tar cf out {} && ./upload'",
         "'tar cf $BRAID_SEQ.tar {}'", "'[ {} = a ] && tar cf out {}'", "'sort -o x.out {}; cat *.out'", "'tar c {} 2> out'",
+        "--wd {} 'tar cf \"$PWD/out\" {}'", "--wd {} sh -c 'tar cf \"$PWD/out\" \"$1\"' _", "--wd {} chroot . tar cf /out",
         "'tar c {} >> out'", "'tar c {} > {}.tar'", "'ls {} > out'", "sh -c 'tar cf \"$1.tar\" \"$1\"' _", "ssh {} tar cf out x"
     })
     void safe_or_explicitly_quoted_commands_are_accepted(String command) throws Exception {
