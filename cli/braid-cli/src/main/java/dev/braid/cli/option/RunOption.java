@@ -34,7 +34,8 @@ public enum RunOption {
             .withDetails("quoted fields may contain separators and line breaks, and empty rows are skipped. Unless --colsep sets the "
                     + "separator, it is detected (comma, semicolon, tab or |) from the first rows that arrive, usually up to ten. A "
                     + "header without a separator means one column. Without --header, a separator other than the comma must occur in "
-                    + "most of those rows, and it is an error if two separators split the first five evenly")),
+                    + "most of those rows. It is an error if it occurs in fewer or only later, unless commas split the rows, or if two "
+                    + "separators split the first five evenly")),
     HEADER(Section.INPUT, option("--header", text(":", ":"), "read column names from the first line")
             .withDetails("{name} is then replaced with that column. Any other word in braces is an error, except awk's {print} and "
                     + "the like. Columns are tab-separated unless you use --csv or --colsep")),
