@@ -93,8 +93,9 @@ final class JobReader {
             String remedy = grouping.size() == Grouping.AS_MANY_AS_FIT && options.pace().jobs() == 1
                     ? "the list is too long for one job, so let the program read it, as with tar -T or sort --files0-from"
                     : "use -X -j 1, and no count such as -n 10, to pass all inputs to one job";
+            String directoryRemedy = command.hasFixedDirectory(job) ? "" : "remove the placeholders from --wd, and ";
             throw new InputException("every job would overwrite " + sharedOutput.get() + "; "
-                    + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy)
+                    + (job.isBlock() ? "put {#} in the name to write one file per block" : directoryRemedy + remedy)
                     + (command.formFor(job, 1) instanceof Template ? ", or add -q to overwrite it anyway" : ""));
         }
         // A run that halts on success needs only one result, so its jobs may share an output file.

@@ -168,9 +168,14 @@ public final class JobCommand {
     /** Returns the regular file that every job would overwrite, if that can be inferred from the command. */
     public Optional<Bytes> sharedOutput(Job job) {
         return (possibleScript(job).isEmpty() ? programReview : scriptReview).get(job).sharedOutput()
-                .filter(file -> location == Location.LOCAL && (directoryWords(job).allMatch(Word::isFixed) || ignoresDirectory(file, job)))
+                .filter(file -> location == Location.LOCAL && (hasFixedDirectory(job) || ignoresDirectory(file, job)))
                 .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(job)) + file.latin1()))
                         .isPresent());
+    }
+
+    /** Returns whether all jobs run in the same directory. */
+    public boolean hasFixedDirectory(Job job) {
+        return directoryWords(job).allMatch(Word::isFixed);
     }
 
     /** Returns whether the path is absolute as typed, unlike {@code $PWD/out}, and no wrapper such as {@code chroot .} can move it. */

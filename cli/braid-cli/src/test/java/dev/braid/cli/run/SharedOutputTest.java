@@ -70,7 +70,7 @@ class SharedOutputTest {
         Result result = Command.reading(directory + "/a\n" + directory + "/b\n")
                 .runLine("--wd {//} " + command.replace("OUT", out.toString()));
 
-        assertThat(result.err()).contains("every job would overwrite " + out);
+        assertThat(result.err()).contains("every job would overwrite " + out, "remove the placeholders from --wd, and use -X -j 1");
         assertThat(out).hasContent("earlier\n");
     }
 
