@@ -17,18 +17,21 @@ public final class LimitOrder {
 
     private LimitOrder() {}
 
-    static List<Permits> ofPermits(Permits first, Permits[] others) {
-        return sorted("FanOut.withPermits", first, others, POOL_ID.get());
+    static List<Permits> ofPermits(Permits permits, Permits[] others) {
+        return sorted("FanOut.withPermits", Objects.requireNonNull(permits, "permits"), others, POOL_ID.get());
     }
 
-    static List<Rate> ofRates(Rate first, Rate[] others) {
-        return sorted("FanOut.withRate", first, others, RATE_ID.get());
+    static List<Rate> ofRates(Rate rate, Rate[] others) {
+        return sorted("FanOut.withRate", Objects.requireNonNull(rate, "rate"), others, RATE_ID.get());
     }
 
     private static <L> List<L> sorted(String method, L first, L[] others, ToLongFunction<L> id) {
+        if (Objects.requireNonNull(others, "others").length == 0) {
+            return List.of(first); // a policy with a weighted limit is often derived for each call
+        }
         Map<Long, L> byId = new TreeMap<>();
-        byId.put(id.applyAsLong(Objects.requireNonNull(first, "first")), first);
-        for (L limit : Objects.requireNonNull(others, "others")) {
+        byId.put(id.applyAsLong(first), first);
+        for (L limit : others) {
             if (byId.put(id.applyAsLong(Objects.requireNonNull(limit, "others contains null")), limit) != null) {
                 throw new IllegalArgumentException(
                         method + ": two arguments share one limit (" + limit + "); pass it once, with the sum of the costs");
