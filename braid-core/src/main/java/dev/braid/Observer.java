@@ -176,26 +176,16 @@ public interface Observer {
         }
 
         /**
-         * Returns the observer for a task that is starting, with access to its input element. The default implementation delegates to
-         * {@link #taskStarted(Task)}, which is not called otherwise.
+         * Returns the observer for a task that is starting, with access to its input element and its human-readable name. Braid calls this
+         * overload, and the default implementation delegates to {@link #taskStarted(Task)}.
          *
          * @param element the element passed to the task function. This is the entry if the input is a map, and the callable itself if the
-         *     task takes no argument. It may be a secret or personal data, so log or export only the task's
-         *     {@linkplain #taskStarted(Task, Object, Supplier) name}
-         */
-        default OfTask taskStarted(Task task, Object element) {
-            return taskStarted(task);
-        }
-
-        /**
-         * Returns the observer for a task that is starting, with access to its human-readable name. Braid calls this overload, and the
-         * default implementation delegates to {@link #taskStarted(Task, Object)}.
-         *
+         *     task takes no argument. It may be a secret or personal data, so log or export only the task's name
          * @param text supplies the name described in {@link FanOut#withTaskNames}, or an empty string if the task has none. Unlike in
          *     messages, the name is not shortened to 80 characters and control characters are not escaped
          */
         default OfTask taskStarted(Task task, Object element, Supplier<String> text) {
-            return taskStarted(task, element);
+            return taskStarted(task);
         }
 
         /**

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ObservedElementTest {
@@ -24,7 +25,7 @@ class ObservedElementTest {
         public OfRun observe(Run run) {
             return new OfRun() {
                 @Override
-                public OfTask taskStarted(Task task, Object element) {
+                public OfTask taskStarted(Task task, Object element, Supplier<String> text) {
                     elements.add(element);
                     return OfTask.NOBODY;
                 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,7 +111,7 @@ class ReturnedObjectSpecTest {
             public OfRun observe(Run run) {
                 return new OfRun() {
                     @Override
-                    public OfTask taskStarted(Task task, Object element) {
+                    public OfTask taskStarted(Task task, Object element, Supplier<String> text) {
                         return new OfTask() {
                             @Override
                             public void retried(Outcome<?> outcome, Duration backOff) {

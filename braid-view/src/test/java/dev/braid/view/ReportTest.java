@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,8 +73,8 @@ class ReportTest {
                 OfRun traced = trace.observe(run);
                 return new OfRun() {
                     @Override
-                    public OfTask taskStarted(Task task, Object element) {
-                        return traced.taskStarted(task, element);
+                    public OfTask taskStarted(Task task, Object element, Supplier<String> text) {
+                        return traced.taskStarted(task, element, text);
                     }
 
                     @Override

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -458,7 +459,7 @@ class DiscardHandlersTest {
                 public OfRun observe(Run run) {
                     return new OfRun() {
                         @Override
-                        public OfTask taskStarted(Task task, Object element) {
+                        public OfTask taskStarted(Task task, Object element, Supplier<String> text) {
                             seen.add(element);
                             return new OfTask() {};
                         }

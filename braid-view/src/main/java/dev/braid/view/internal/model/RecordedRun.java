@@ -103,12 +103,6 @@ public final class RecordedRun implements OfRun {
         forked.increment();
     }
 
-    /** Supports delegating observers that forward only this overload, which does not provide the task's name. */
-    @Override
-    public RecordedTask taskStarted(Task task, Object element) {
-        return taskStarted(task, element, () -> "");
-    }
-
     @Override
     public RecordedTask taskStarted(Task task, Object element, Supplier<String> text) {
         return new RecordedTask(this, task, text.get(), recorder.nanoTime());

@@ -50,7 +50,7 @@ class EndlessRunTest {
             store = new LineStore(cap);
             recorder = new Recorder(ofDays(1), List.of(new RunLog(store, ZERO, 0, now::get)), now::get);
             run = start(1, "consumer");
-            run.taskStarted(new Task(run.run(), HUNG), "").begin();
+            run.taskStarted(new Task(run.run(), HUNG), "", () -> "").begin();
         }
 
         RecordedRun start(long id, String name) {
@@ -100,7 +100,7 @@ class EndlessRunTest {
     @Test
     void a_summary_repeats_the_failed_attempts_of_a_running_task() throws Exception {
         var dashboard = new Dashboard(CAP);
-        RecordedTask task = dashboard.run.taskStarted(new Task(dashboard.run.run(), HUNG + 1), "");
+        RecordedTask task = dashboard.run.taskStarted(new Task(dashboard.run.run(), HUNG + 1), "", () -> "");
         task.attemptStarted(new Attempt(1, false)).ended(FAILURE);
         task.retried(FAILURE, ofDays(1));
 

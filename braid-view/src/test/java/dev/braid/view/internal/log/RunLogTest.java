@@ -112,7 +112,7 @@ class RunLogTest {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         var known = new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty());
-        RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0), "page");
+        RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0), "page", () -> "");
 
         task.queued("waiting for db (eu) permits (1 in use, 1 waiting)");
         now.set(ofSeconds(2).toNanos());
@@ -209,7 +209,7 @@ class RunLogTest {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "poll", OptionalInt.empty(), OptionalLong.empty()));
-        RecordedTask task = run.taskStarted(new Task(run.run(), 7), "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), 7), "", () -> "");
         var failure = new Outcome.Failure<>(new IOException("down"), 1);
 
         for (int number = 1; number <= 102; number++) {

@@ -95,7 +95,7 @@ class BacklogTest {
     }
 
     private static RecordedTask startTask(RecordedRun run, long index) {
-        RecordedTask task = run.taskStarted(new Task(run.run(), index), index);
+        RecordedTask task = run.taskStarted(new Task(run.run(), index), index, () -> "");
         task.begin();
         return task;
     }

@@ -100,8 +100,8 @@ class TerminalProgressTest {
     void a_failure_from_an_earlier_run_affects_neither_the_counts_nor_the_time_left() {
         var recorder = new Recorder(Duration.ofDays(1), List.of(progress(ProgressForm.PRINTED)), now::get);
         RecordedRun run = recorder.observe(new Run(1, "batch", OptionalInt.of(1), OptionalLong.of(4)));
-        run.taskStarted(new Task(run.run(), 0), "").ended(new Outcome.Failure<>(new EarlierFailure(), 1), Duration.ZERO);
-        var task = run.taskStarted(new Task(run.run(), 1), "");
+        run.taskStarted(new Task(run.run(), 0), "", () -> "").ended(new Outcome.Failure<>(new EarlierFailure(), 1), Duration.ZERO);
+        var task = run.taskStarted(new Task(run.run(), 1), "", () -> "");
         task.begin();
         advance(9_990);
         task.ended(DONE, Duration.ZERO);

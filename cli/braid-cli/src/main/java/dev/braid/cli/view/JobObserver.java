@@ -116,7 +116,7 @@ final class JobObserver implements Observer {
         }
 
         @Override
-        public OfTask taskStarted(Task task, Object element) {
+        public OfTask taskStarted(Task task, Object element, Supplier<String> name) {
             Job job = (Job) element;
             String text = job.content().toString();
             return new ObservedJob(recorded.taskStarted(new Task(task.run(), job.number(), task.waited()), text, () -> text), text);
