@@ -36,17 +36,6 @@ public interface Observer {
     }
 
     /**
-     * Returns the observer for a new run, with access to the policy's failure classification. Braid calls this overload, and the default
-     * implementation delegates to {@link #observe(Run)}.
-     *
-     * @param errorTypes maps a failure to the first {@link #errorType} that any of the policy's observers returns for that failure; never
-     *     throws
-     */
-    default OfRun observe(Run run, Function<Throwable, Optional<String>> errorTypes) {
-        return observe(run);
-    }
-
-    /**
      * Returns the {@code error.type} that the policy's spans and metrics report for {@code failure} instead of the failure's class name.
      * Empty by default. May be called several times for one failure, and should return only a small number of distinct values.
      */
@@ -368,8 +357,22 @@ public interface Observer {
      * @param name the policy's name
      * @param limit the concurrency limit, or empty if unlimited
      * @param tasks the number of tasks, if known
+     * @param errorTypes maps a failure to the first {@link Observer#errorType} that any of the policy's observers returns for that failure;
+     *     never throws
      */
-    record Run(long id, String name, OptionalInt limit, OptionalLong tasks) {}
+    record Run(long id, String name, OptionalInt limit, OptionalLong tasks, Function<Throwable, Optional<String>> errorTypes) {
+
+        /** Describes a run that has no error types, for example to test an observer. */
+        public Run(long id, String name, OptionalInt limit, OptionalLong tasks) {
+            this(id, name, limit, tasks, _ -> Optional.empty());
+        }
+
+        /** Returns the run's description without {@link #errorTypes}, which has no readable form. */
+        @Override
+        public String toString() {
+            return "Run[id=" + id + ", name=" + name + ", limit=" + limit + ", tasks=" + tasks + "]";
+        }
+    }
 
     /**
      * Describes a task within a run.

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Function;
 
 /**
  * An observer that records the durations, counts and outcomes of runs and tasks in Micrometer. Instances are thread-safe and can be shared
@@ -112,14 +111,9 @@ public final class MicrometerMetrics implements Observer {
 
     @Override
     public OfRun observe(Run run) {
-        return observe(run, _ -> Optional.empty());
-    }
-
-    @Override
-    public OfRun observe(Run run, Function<Throwable, Optional<String>> policyTypes) {
         // Registration must be atomic: if two threads raced, the registry could keep the gauges of the discarded RunMeters.
         RunMeters ofRun = meters.computeIfAbsent(run.name(), name -> RunMeters.register(registry, name));
-        return RunMetrics.begin(ofRun, run, ErrorType.preferring(policyTypes));
+        return RunMetrics.begin(ofRun, run, ErrorType.preferring(run.errorTypes()));
     }
 
     @Override

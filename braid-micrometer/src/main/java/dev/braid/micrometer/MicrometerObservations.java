@@ -5,8 +5,6 @@ import dev.braid.Propagator;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * An observer that reports runs and tasks through Micrometer's Observation API, so that a tracer such as Brave (for Zipkin) or
@@ -87,12 +85,7 @@ public final class MicrometerObservations implements Observer {
 
     @Override
     public OfRun observe(Run run) {
-        return observe(run, _ -> Optional.empty());
-    }
-
-    @Override
-    public OfRun observe(Run run, Function<Throwable, Optional<String>> policyTypes) {
-        return ObservedRun.start(registry, run, observedTasks, ErrorType.preferring(policyTypes));
+        return ObservedRun.start(registry, run, observedTasks, ErrorType.preferring(run.errorTypes()));
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.MeterProvider;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * An observer that records the durations, counts and outcomes of runs and tasks in OpenTelemetry. Instances are thread-safe and can be
@@ -138,12 +137,7 @@ public final class Metrics implements Observer {
 
     @Override
     public OfRun observe(Run run) {
-        return observe(run, _ -> Optional.empty());
-    }
-
-    @Override
-    public OfRun observe(Run run, Function<Throwable, Optional<String>> policyTypes) {
-        return RunMetrics.begin(instruments, run, ErrorType.preferring(policyTypes));
+        return RunMetrics.begin(instruments, run, ErrorType.preferring(run.errorTypes()));
     }
 
     @Override

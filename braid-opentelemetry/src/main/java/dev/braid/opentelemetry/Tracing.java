@@ -173,12 +173,7 @@ public final class Tracing implements Observer {
 
     @Override
     public OfRun observe(Run run) {
-        return observe(run, _ -> Optional.empty());
-    }
-
-    @Override
-    public OfRun observe(Run run, Function<Throwable, Optional<String>> policyTypes) {
-        return RunSpan.start(this, run, Context.current(), ErrorType.preferring(e -> errorType(e).or(() -> policyTypes.apply(e))));
+        return RunSpan.start(this, run, Context.current(), ErrorType.preferring(e -> errorType(e).or(() -> run.errorTypes().apply(e))));
     }
 
     RunClock clock() {

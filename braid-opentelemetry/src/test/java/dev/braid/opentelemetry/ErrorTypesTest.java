@@ -10,6 +10,7 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,28 @@ class ErrorTypesTest {
         }))).hasMessage("disk");
 
         assertThat(SDK.getSpans()).hasSize(2).allMatch(span -> "disk".equals(span.getAttributes().get(SpanNames.ERROR_TYPE)));
+    }
+
+    @Test
+    void an_observer_behind_a_delegating_one_gets_the_error_types_of_the_policy() {
+        Observer tracing = Tracing.of(SDK.getOpenTelemetry());
+        Observer delegating = new Observer() {
+            @Override
+            public OfRun observe(Run run) {
+                return tracing.observe(run);
+            }
+
+            @Override
+            public Optional<String> errorType(Throwable failure) {
+                return Optional.of("disk");
+            }
+        };
+
+        assertThat(catchThrowable(() -> FanOut.limit(1).withObserver(delegating).forEach(List.of(1), _ -> {
+            throw new IOException();
+        }))).isInstanceOf(IOException.class);
+
+        assertThat(SDK.getSpans()).extracting(span -> span.getAttributes().get(SpanNames.ERROR_TYPE)).containsExactly("disk", "disk");
     }
 
     @ParameterizedTest

@@ -71,8 +71,19 @@ public final class RunObservation extends ObserverCaller {
         if (recorded) {
             all.add(GuardedObserver.recorder(new FlightObserver()));
         }
-        Run run = new Run(nextId(), name, limit, tasks);
+        // An observer may keep the description after the run has finished, so it must not refer to this observation or its tasks.
+        Run run = new Run(nextId(), name, limit, tasks, failure -> errorType(observers, name, failure));
         return new RunObservation(all.toArray(GuardedObserver[]::new), run, snapshot, !observers.isEmpty(), null);
+    }
+
+    private static Optional<String> errorType(List<GuardedObserver> observers, String name, Throwable failure) {
+        for (GuardedObserver observer : observers) {
+            Optional<String> type = observer.errorType(name, failure);
+            if (type.isPresent()) {
+                return type;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns a unique run ID. */
@@ -130,24 +141,13 @@ public final class RunObservation extends ObserverCaller {
         for (int i = 0; i < all.length; i++) {
             int index = i;
             Observer observer = observers()[i].observer();
-            OfRun listener =
-                    query(i, "observe", NO_OBSERVER, () -> snapshot.callObserver(index, () -> observer.observe(run, this::errorType)));
+            OfRun listener = query(i, "observe", NO_OBSERVER, () -> snapshot.callObserver(index, () -> observer.observe(run)));
             all[i] = listener;
             if (listener instanceof FlatObserverAdapter flat) {
                 callIfEnabled(i, flat::begin);
             }
         }
         return all;
-    }
-
-    private Optional<String> errorType(Throwable failure) {
-        for (GuardedObserver observer : observers()) {
-            Optional<String> type = observer.errorType(run.name(), failure);
-            if (type.isPresent()) {
-                return type;
-            }
-        }
-        return Optional.empty();
     }
 
     /** Reports that the call returns a partial result. */
