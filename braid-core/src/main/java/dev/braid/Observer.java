@@ -314,9 +314,7 @@ public interface Observer {
          * Returns how long the stage was unable to start tasks because its {@linkplain FanOut#withWindow window} was full of results
          * waiting for an earlier, slow task (head-of-line blocking). Always zero for a stage that is unordered or has a per-key limit.
          */
-        default Duration forWindow() {
-            return Duration.ZERO;
-        }
+        Duration forWindow();
     }
 
     /** Progress counters for a whole pipeline. The counts are approximate while the pipeline is running. */
@@ -383,11 +381,6 @@ public interface Observer {
      *     for elements of an iterator, stream or pipeline, because they are fetched only when a thread is available
      */
     record Task(Run run, long index, Duration waited) {
-
-        /** Creates a task with a wait time of zero. */
-        public Task(Run run, long index) {
-            this(run, index, Duration.ZERO);
-        }
 
         /** Returns the run name and task index, such as {@code crawl/17}. */
         public String name() {

@@ -27,9 +27,7 @@ public interface RunsMXBean {
      * Returns what tasks are {@linkplain dev.braid.RunInfo.TaskInfo#waitingFor() waiting for}, keyed by {@link Task#threadId()}. Tasks that
      * are not waiting have no entry. Costs as much as {@link #getRuns()}.
      */
-    default Map<Long, String> getWaitingFor() {
-        return Map.of();
-    }
+    Map<Long, String> getWaitingFor();
 
     /**
      * An active run; see {@link dev.braid.RunInfo}.

@@ -230,7 +230,7 @@ class TracingGuardsTest {
         Observer.OfRun observer = Tracing.of(sdk).withTaskSpans(0).observe(run);
         Observer.OfTask last = Observer.OfTask.NOBODY;
         for (int i = 0; i < 200; i++) {
-            last = observer.taskStarted(new Observer.Task(run, i));
+            last = observer.taskStarted(new Observer.Task(run, i, Duration.ZERO));
             last.ended(new Outcome.Success<>(i), Duration.ZERO);
         }
 

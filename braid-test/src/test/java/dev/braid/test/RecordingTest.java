@@ -104,9 +104,9 @@ class RecordingTest {
     void assertions_detect_unfinished_tasks_and_stuck_tasks_as_well_as_exceeded_limits() {
         var run = new Observer.Run(1, "run", OptionalInt.of(1), OptionalLong.empty());
         observer.runStarted(run);
-        observer.taskStarted(new Observer.Task(run, 0));
-        observer.taskStarted(new Observer.Task(run, 1));
-        observer.taskStuck(new Observer.Task(run, 1), Duration.ofSeconds(5), List.of());
+        observer.taskStarted(new Observer.Task(run, 0, Duration.ZERO));
+        observer.taskStarted(new Observer.Task(run, 1, Duration.ZERO));
+        observer.taskStuck(new Observer.Task(run, 1, Duration.ZERO), Duration.ofSeconds(5), List.of());
 
         assertThatThrownBy(() -> assertRecorded(observer).allEnded())
                 .hasMessageStartingWith("expected all tasks to have finished, but found 2 still running");

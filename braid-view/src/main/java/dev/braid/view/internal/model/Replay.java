@@ -33,7 +33,7 @@ public final class Replay {
 
     /** Passes a finished task to the view. {@code member} is empty unless the task ran on a cluster. */
     public void addEnded(long index, String name, String member, int lane, long start, Outcome<?> outcome, Duration elapsed) {
-        var task = new RecordedTask(run, new Task(run.run(), index), name, lane, start, outcome, elapsed);
+        var task = new RecordedTask(run, new Task(run.run(), index, Duration.ZERO), name, lane, start, outcome, elapsed);
         task.ranAt(member);
         view.update(run, List.of(), List.of(task));
         if (++tasks % TASKS_AT_A_TIME == 0) {

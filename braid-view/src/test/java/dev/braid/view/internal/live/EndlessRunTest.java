@@ -18,6 +18,7 @@ import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.Recorder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ class EndlessRunTest {
             store = new LineStore(cap);
             recorder = new Recorder(ofDays(1), List.of(new RunLog(store, ZERO, 0, now::get)), now::get);
             run = start(1, "consumer");
-            run.taskStarted(new Task(run.run(), HUNG), "", () -> "").begin();
+            run.taskStarted(new Task(run.run(), HUNG, Duration.ZERO), "", () -> "").begin();
         }
 
         RecordedRun start(long id, String name) {
@@ -60,7 +61,7 @@ class EndlessRunTest {
         /** Of every 100 tasks, one fails and four are retried. Task 7 is the slowest. */
         void runTasks(int count) {
             for (int i = 0; i < count; i++, tasks++) {
-                RecordedTask task = run.taskStarted(new Task(run.run(), tasks), "", () -> "message");
+                RecordedTask task = run.taskStarted(new Task(run.run(), tasks, Duration.ZERO), "", () -> "message");
                 task.begin();
                 for (int attempt = 1; tasks % 25 == 1 && attempt <= 2; attempt++) {
                     task.attemptStarted(new Attempt(attempt, false)).ended(SUCCESS);
@@ -100,7 +101,7 @@ class EndlessRunTest {
     @Test
     void a_summary_repeats_the_failed_attempts_of_a_running_task() throws Exception {
         var dashboard = new Dashboard(CAP);
-        RecordedTask task = dashboard.run.taskStarted(new Task(dashboard.run.run(), HUNG + 1), "", () -> "");
+        RecordedTask task = dashboard.run.taskStarted(new Task(dashboard.run.run(), HUNG + 1, Duration.ZERO), "", () -> "");
         task.attemptStarted(new Attempt(1, false)).ended(FAILURE);
         task.retried(FAILURE, ofDays(1));
 

@@ -112,7 +112,7 @@ class RunLogTest {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         var known = new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty());
-        RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0), "page", () -> "");
+        RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0, Duration.ZERO), "page", () -> "");
 
         task.queued("waiting for db (eu) permits (1 in use, 1 waiting)");
         now.set(ofSeconds(2).toNanos());
@@ -209,7 +209,7 @@ class RunLogTest {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "poll", OptionalInt.empty(), OptionalLong.empty()));
-        RecordedTask task = run.taskStarted(new Task(run.run(), 7), "", () -> "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), 7, Duration.ZERO), "", () -> "");
         var failure = new Outcome.Failure<>(new IOException("down"), 1);
 
         for (int number = 1; number <= 102; number++) {
@@ -264,7 +264,7 @@ class RunLogTest {
             if (index % 10_000 == 0) {
                 recorder.update(); // a larger backlog would wake the recorder's own thread
             }
-            RecordedTask task = run.taskStarted(new Task(run.run(), index), 0, () -> "");
+            RecordedTask task = run.taskStarted(new Task(run.run(), index, Duration.ZERO), 0, () -> "");
             task.begin();
             now.addAndGet(ofSeconds(2).toNanos());
             if (index == TaskMerger.SINGLE_TASKS) {
@@ -283,11 +283,11 @@ class RunLogTest {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.of(2)));
-        RecordedTask first = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
+        RecordedTask first = run.taskStarted(new Task(run.run(), 0, Duration.ZERO), 0, () -> "");
         first.begin();
         now.set(ofSeconds(1).toNanos());
         first.ended(new Outcome.Success<>("", 1), Duration.ZERO);
-        run.taskStarted(new Task(run.run(), 1), 0, () -> "").begin();
+        run.taskStarted(new Task(run.run(), 1, Duration.ZERO), 0, () -> "").begin();
 
         for (int millis : List.of(1_100, 2_500, 3_100)) {
             now.set(ofMillis(millis).toNanos());

@@ -23,6 +23,7 @@ import dev.braid.view.internal.log.LogTotals;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.log.TraceLog;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ class BacklogTest {
     }
 
     private static RecordedTask startTask(RecordedRun run, long index) {
-        RecordedTask task = run.taskStarted(new Task(run.run(), index), index, () -> "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), index, Duration.ZERO), index, () -> "");
         task.begin();
         return task;
     }

@@ -13,6 +13,7 @@ import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ class RecorderTest {
 
     private RecordedTask begin(RecordedRun run, long index, long time) {
         now.set(time);
-        RecordedTask task = run.taskStarted(new Task(run.run(), index), 0, () -> "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), index, Duration.ZERO), 0, () -> "");
         task.begin();
         return task;
     }
@@ -142,7 +143,7 @@ class RecorderTest {
     void the_recorder_times_the_task_function_and_ignores_the_reported_duration() throws Exception {
         RecordedRun run = run(4);
         now.set(100);
-        RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), 0, Duration.ZERO), 0, () -> "");
         now.set(250); // simulates waiting for a permit
         Propagator.Restore function = task.enter();
         now.set(320);
@@ -159,7 +160,7 @@ class RecorderTest {
     void a_task_stopped_during_backoff_is_timed_from_its_first_attempt_until_it_stops() throws Exception {
         var ticking = new Recorder(ofDays(1), List.of(), now::incrementAndGet);
         RecordedRun run = ticking.observe(new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty()));
-        RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
+        RecordedTask task = run.taskStarted(new Task(run.run(), 0, Duration.ZERO), 0, () -> "");
         var failure = new Outcome.Failure<>(new IllegalStateException(), 1);
 
         RecordedAttempt attempt = task.attemptStarted(new Attempt(1, false));
@@ -176,7 +177,8 @@ class RecorderTest {
     @Test
     void a_task_is_counted_even_if_its_function_was_never_called() {
         RecordedRun run = run(4);
-        run.taskStarted(new Task(run.run(), 0), 0, () -> "").ended(new Outcome.Cancelled<>(new IllegalStateException(), Optional.empty(), 0), ofNanos(50));
+        run.taskStarted(new Task(run.run(), 0, Duration.ZERO), 0, () -> "")
+                .ended(new Outcome.Cancelled<>(new IllegalStateException(), Optional.empty(), 0), ofNanos(50));
 
         end(run);
 

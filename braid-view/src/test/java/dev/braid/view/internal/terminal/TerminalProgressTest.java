@@ -100,8 +100,9 @@ class TerminalProgressTest {
     void a_failure_from_an_earlier_run_affects_neither_the_counts_nor_the_time_left() {
         var recorder = new Recorder(Duration.ofDays(1), List.of(progress(ProgressForm.PRINTED)), now::get);
         RecordedRun run = recorder.observe(new Run(1, "batch", OptionalInt.of(1), OptionalLong.of(4)));
-        run.taskStarted(new Task(run.run(), 0), "", () -> "").ended(new Outcome.Failure<>(new EarlierFailure(), 1), Duration.ZERO);
-        var task = run.taskStarted(new Task(run.run(), 1), "", () -> "");
+        run.taskStarted(new Task(run.run(), 0, Duration.ZERO), "", () -> "")
+                .ended(new Outcome.Failure<>(new EarlierFailure(), 1), Duration.ZERO);
+        var task = run.taskStarted(new Task(run.run(), 1, Duration.ZERO), "", () -> "");
         task.begin();
         advance(9_990);
         task.ended(DONE, Duration.ZERO);
@@ -114,7 +115,7 @@ class TerminalProgressTest {
 
     private record Counts(long pipeline, long read, long delivered, List<StageCounts> stages) implements PipelineProgress {}
 
-    private record Waits(long pipeline, Duration forInput, Duration forOutput) implements StageWaits {}
+    private record Waits(long pipeline, Duration forInput, Duration forOutput, Duration forWindow) implements StageWaits {}
 
     @Test
     void pipeline_progress_shows_stage_counts_and_the_long_running_tasks_of_observed_stages() {
@@ -124,8 +125,8 @@ class TerminalProgressTest {
         List<StageCounts> stages = List.of(new StageCounts("parse", 0, 0, 0, 5, 0), new StageCounts("store", 1, 28, 2, 0, 0));
         pipeline.pipelineStarted(new Counts(7, 40, 30, stages));
         RecordedRun stage = recorder.observe(new Run(9, "store", OptionalInt.of(2), OptionalLong.empty()));
-        stage.stageStarted(new Waits(7, Duration.ZERO, Duration.ZERO));
-        stage.taskStarted(new Task(stage.run(), 31), "", () -> "row-31").begin();
+        stage.stageStarted(new Waits(7, Duration.ZERO, Duration.ZERO, Duration.ZERO));
+        stage.taskStarted(new Task(stage.run(), 31, Duration.ZERO), "", () -> "row-31").begin();
 
         advance(6_000);
         recorder.update();
@@ -197,7 +198,7 @@ class TerminalProgressTest {
         }
 
         RecordedTask begin(int index, String name) {
-            RecordedTask task = run.taskStarted(new Task(run.run(), index), name, () -> name);
+            RecordedTask task = run.taskStarted(new Task(run.run(), index, Duration.ZERO), name, () -> name);
             task.begin();
             return task;
         }

@@ -83,7 +83,7 @@ class RunObserverTest {
     void P6_a_job_span_records_the_outcome_of_the_process(Result result, String taskOutcome, String tracedOutcome, StatusCode code) {
         OfRun run = observer.observe(RUN);
 
-        end(run.taskStarted(new Task(RUN, 0)), result, outcome(taskOutcome));
+        end(run.taskStarted(new Task(RUN, 0, Duration.ZERO)), result, outcome(taskOutcome));
 
         SpanData job = only(spans.getFinishedSpanItems());
         assertThat(job.getStatus().getStatusCode()).isEqualTo(code);
@@ -95,7 +95,7 @@ class RunObserverTest {
     void a_job_span_records_the_task_outcome_if_no_process_was_started() {
         OfRun run = observer.observe(RUN);
 
-        run.taskStarted(new Task(RUN, 0)).ended(outcome("unstarted"), Duration.ZERO);
+        run.taskStarted(new Task(RUN, 0, Duration.ZERO)).ended(outcome("unstarted"), Duration.ZERO);
 
         assertThat(only(spans.getFinishedSpanItems()).getAttributes().get(AttributeKey.stringKey("braid.task.outcome"))).isEqualTo("cancelled");
     }
@@ -130,7 +130,7 @@ class RunObserverTest {
     @EnumSource(value = End.class, names = {"FAILED", "CANCELLED"})
     void P2_the_run_span_records_the_job_failure_that_stopped_the_run(End libraryEnd) {
         OfRun run = observer.observe(RUN);
-        end(run.taskStarted(new Task(RUN, 0)), Result.FAILURE, outcome("success"));
+        end(run.taskStarted(new Task(RUN, 0, Duration.ZERO)), Result.FAILURE, outcome("success"));
         run.ended(summary(libraryEnd, Optional.of(stopped)));
 
         end(new EndedRun(1, End.FAILED, "stopped by line 1: s3cret", 0, 1, 0, OptionalLong.empty(), Optional.of(ended(Result.FAILURE))));
@@ -167,7 +167,7 @@ class RunObserverTest {
     void the_cancellation_reason_does_not_leak_the_input_of_another_job(String taskOutcome) {
         OfRun run = observer.observe(RUN);
 
-        end(run.taskStarted(new Task(RUN, 0)), Result.CANCELLED, outcome(taskOutcome));
+        end(run.taskStarted(new Task(RUN, 0, Duration.ZERO)), Result.CANCELLED, outcome(taskOutcome));
 
         assertThat(logs.getFinishedLogRecordItems()).singleElement().satisfies(log ->
                 assertThat(log.getAttributes().get(AttributeKey.stringKey("braid.cause.message"))).isEqualTo("the run was stopped"));

@@ -90,7 +90,7 @@ final class JobObserver implements Observer {
     void failedEarlier(Job job, Outcome<?> failure) {
         RecordedRun recorded = Objects.requireNonNull(run).recorded;
         String text = job.content().toString();
-        recorded.taskStarted(new Task(recorded.run(), job.number()), text, () -> text).ended(failure, Duration.ZERO);
+        recorded.taskStarted(new Task(recorded.run(), job.number(), Duration.ZERO), text, () -> text).ended(failure, Duration.ZERO);
     }
 
     /** Records the final outcome of the run. */
