@@ -10,10 +10,10 @@ import org.slf4j.MDC;
  * An observer that adds run and task names to the {@link MDC}, so that every log line identifies the task that wrote it. It sets these keys
  * while a task function runs:
  * <ul>
- * <li>{@value #RUN}: the policy's name, such as {@code crawl};
- * <li>{@value #TASK}: the policy's name and the task index, such as {@code crawl/17};
- * <li>{@value #ATTEMPT}: the attempt number, starting at 1, if the policy retries or hedges;
- * <li>{@value #HEDGE}: {@code true} in a hedge, and absent otherwise. A hedge has the same number as the original attempt.
+ * <li>{@code braid.run}: the policy's name, such as {@code crawl};
+ * <li>{@code braid.task}: the policy's name and the task index, such as {@code crawl/17};
+ * <li>{@code braid.attempt}: the attempt number, starting at 1, if the policy retries or hedges;
+ * <li>{@code braid.hedge}: {@code true} in a hedge, and absent otherwise. A hedge has the same number as the original attempt.
  * </ul>
  *
  * <pre>{@code
@@ -28,19 +28,7 @@ import org.slf4j.MDC;
  */
 public final class MdcObserver implements Observer {
 
-    /** The MDC key for the run name. */
-    public static final String RUN = "braid.run";
-
-    /** The MDC key for the task name. */
-    public static final String TASK = "braid.task";
-
-    /** The MDC key for the attempt number, set if the policy retries or hedges. */
-    public static final String ATTEMPT = "braid.attempt";
-
-    /** The MDC key that marks a hedge, the second of two concurrent attempts. */
-    public static final String HEDGE = "braid.hedge";
-
-    private static final String[] KEYS = {RUN, TASK, ATTEMPT, HEDGE};
+    private static final String[] KEYS = {"braid.run", "braid.task", "braid.attempt", "braid.hedge"};
 
     /** Creates an observer. */
     public MdcObserver() {}
