@@ -6,4 +6,7 @@ module dev.braid.test {
 
     exports dev.braid.test;
     exports dev.braid.test.junit;
+
+    // JUnit instantiates the package-private extensions that the annotations name.
+    opens dev.braid.test.junit;
 }

@@ -9,11 +9,8 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs test methods in virtual time. Register this extension with {@link InVirtualTime}. */
-public final class BraidExtension implements InvocationInterceptor {
-
-    /** Called by JUnit. */
-    public BraidExtension() {}
+/** Runs the test methods that {@link InVirtualTime} applies to in virtual time. */
+final class BraidExtension implements InvocationInterceptor {
 
     @Override
     public void interceptTestMethod(
