@@ -2,7 +2,7 @@ package dev.braid.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.spring.shutdown.ApplicationRuns;
+import dev.braid.spring.internal.ApplicationRuns;
 import dev.braid.spring.shutdown.BraidShutdownAutoConfiguration;
 import dev.braid.spring.web.BraidWebAutoConfiguration;
 import org.junit.jupiter.api.Test;

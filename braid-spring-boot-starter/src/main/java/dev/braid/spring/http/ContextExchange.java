@@ -2,7 +2,7 @@ package dev.braid.spring.http;
 
 import dev.braid.Context;
 import dev.braid.TaskCallable;
-import dev.braid.spring.web.RequestContexts;
+import dev.braid.spring.internal.RequestContexts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 

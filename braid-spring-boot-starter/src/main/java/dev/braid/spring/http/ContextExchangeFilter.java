@@ -1,7 +1,7 @@
 package dev.braid.spring.http;
 
 import dev.braid.Context;
-import dev.braid.spring.web.RequestContexts;
+import dev.braid.spring.internal.RequestContexts;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;

@@ -1,6 +1,6 @@
 package dev.braid.spring.http;
 
-import dev.braid.spring.web.RequestContexts;
+import dev.braid.spring.internal.RequestContexts;
 import java.io.IOException;
 import java.io.InputStream;
 import org.springframework.http.HttpHeaders;

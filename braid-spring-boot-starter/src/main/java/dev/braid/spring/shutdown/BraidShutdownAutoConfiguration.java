@@ -2,6 +2,8 @@ package dev.braid.spring.shutdown;
 
 import dev.braid.hazelcast.HazelcastEngine;
 import dev.braid.spring.FanOutCustomizer;
+import dev.braid.spring.internal.ApplicationRuns;
+import dev.braid.spring.internal.JobDetector;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -1,5 +1,6 @@
 package dev.braid.spring.shutdown;
 
+import dev.braid.spring.internal.ApplicationRuns;
 import org.springframework.core.Ordered;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;

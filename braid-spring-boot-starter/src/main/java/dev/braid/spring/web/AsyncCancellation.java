@@ -1,6 +1,7 @@
 package dev.braid.spring.web;
 
 import dev.braid.CancelledException;
+import dev.braid.spring.internal.RequestContexts;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 

@@ -1,6 +1,7 @@
 package dev.braid.spring.web;
 
 import dev.braid.Context;
+import dev.braid.spring.internal.RequestContexts;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.core.annotation.Order;

@@ -1,6 +1,6 @@
 package dev.braid.spring.web;
 
-import dev.braid.spring.shutdown.ApplicationRuns;
+import dev.braid.spring.internal.ApplicationRuns;
 import dev.braid.spring.shutdown.BraidShutdownAutoConfiguration;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,5 +1,6 @@
 package dev.braid.spring.web;
 
+import dev.braid.spring.internal.DisconnectedClientException;
 import dev.braid.spring.web.WebProperties.ErrorProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

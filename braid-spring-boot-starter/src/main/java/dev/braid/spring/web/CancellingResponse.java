@@ -1,5 +1,6 @@
 package dev.braid.spring.web;
 
+import dev.braid.spring.internal.RequestContexts;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,6 +1,7 @@
 package dev.braid.spring.web;
 
-import dev.braid.spring.shutdown.ApplicationRuns;
+import dev.braid.spring.internal.ApplicationRuns;
+import dev.braid.spring.internal.RequestContexts;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

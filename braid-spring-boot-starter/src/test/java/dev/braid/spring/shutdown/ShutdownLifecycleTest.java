@@ -2,6 +2,7 @@ package dev.braid.spring.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.spring.internal.ApplicationRuns;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.spring.TestServer;
+import dev.braid.spring.internal.DisconnectedClientException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package dev.braid.spring.web;
+package dev.braid.spring.internal;
 
 import dev.braid.CancellableContext;
 import dev.braid.Context;
@@ -23,7 +23,7 @@ public final class RequestContexts {
     private final CancellableContext outer;
     private final CancellableContext inner;
 
-    RequestContexts(Context parent) {
+    public RequestContexts(Context parent) {
         this.outer = parent.withCancel();
         this.inner = outer.withCancel();
     }
@@ -44,7 +44,7 @@ public final class RequestContexts {
     }
 
     /** Wraps {@code task} so that it runs as part of the calling thread's request, if there is one. */
-    static Runnable propagateTo(Runnable task) {
+    public static Runnable propagateTo(Runnable task) {
         if (!CURRENT.isBound()) {
             return task;
         }
@@ -52,22 +52,22 @@ public final class RequestContexts {
         return () -> request.run(task);
     }
 
-    void run(TaskRunnable<Exception> block) throws Exception {
+    public void run(TaskRunnable<Exception> block) throws Exception {
         ScopedValue.where(CURRENT, this).call(() -> {
             inner.run(block);
             return true;
         });
     }
 
-    boolean isCancelledIgnoringDisconnect() {
+    public boolean isCancelledIgnoringDisconnect() {
         return outer.isCancelled();
     }
 
-    void cancel(Throwable cause) {
+    public void cancel(Throwable cause) {
         outer.cancel(cause);
     }
 
-    void onDisconnect(@Nullable Throwable cause) {
+    public void onDisconnect(@Nullable Throwable cause) {
         inner.cancel(new DisconnectedClientException(this, cause));
     }
 }

@@ -1,4 +1,4 @@
-package dev.braid.spring.shutdown;
+package dev.braid.spring.internal;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,7 +11,7 @@ import org.springframework.util.CustomizableThreadCreator;
  * on a Spring executor bean. It inspects the thread's stack and name, and is used only during shutdown. Marking jobs with a
  * {@code TaskDecorator} instead would miss the application's own executors, and would affect jobs that never use Braid.
  */
-record JobDetector(SingletonBeanRegistry beans) {
+public record JobDetector(SingletonBeanRegistry beans) {
 
     private static final List<String> JOB_CLASS_PREFIXES =
             List.of("org.springframework.scheduling.", "org.springframework.aop.interceptor.AsyncExecution");

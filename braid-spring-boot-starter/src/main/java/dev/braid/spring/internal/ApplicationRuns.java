@@ -1,4 +1,4 @@
-package dev.braid.spring.shutdown;
+package dev.braid.spring.internal;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -39,12 +39,12 @@ public final class ApplicationRuns {
     }
 
     /** Returns the context for callers that have no context of their own. Once shutdown starts, this returns a cancelled context. */
-    Context base() {
+    public Context base() {
         return base;
     }
 
     /** Like {@link #base()}, but lets requests, tasks and Spring jobs keep starting runs until shutdown cancels all runs. */
-    Context baseForCaller(JobDetector jobs) {
+    public Context baseForCaller(JobDetector jobs) {
         Context current = base;
         if (!current.isCancelled()) {
             return current;
@@ -54,36 +54,36 @@ public final class ApplicationRuns {
         return hasContext || jobs.isInJob() || (reactiveRequests.get() > 0 && JobDetector.isInReactor()) ? all : current;
     }
 
-    void onReactiveRequestStarted() {
+    public void onReactiveRequestStarted() {
         reactiveRequests.incrementAndGet();
     }
 
-    void onReactiveRequestFinished() {
+    public void onReactiveRequestFinished() {
         reactiveRequests.decrementAndGet();
     }
 
-    void refuseBase() {
+    public void refuseBase() {
         CancellableContext refusing = Context.detached().withCancel();
         refusing.cancel(new CancelledException(REASON));
         base = refusing;
     }
 
-    void cancel() {
+    public void cancel() {
         cancellation().run();
     }
 
     /** Returns an action that cancels the current runs. Runs that start after the next {@link #reopen} are not affected. */
-    Runnable cancellation() {
+    public Runnable cancellation() {
         CancellableContext current = all;
         return () -> current.cancel(new CancelledException(REASON));
     }
 
     /** Returns a drain for the current runs. Called by the thread that stops the application. */
-    RunDrain drain() {
+    public RunDrain drain() {
         return new RunDrain(all);
     }
 
-    void reopen() {
+    public void reopen() {
         all = RunDrain.newRoot();
         base = all;
         stripes = stripesOf(all);

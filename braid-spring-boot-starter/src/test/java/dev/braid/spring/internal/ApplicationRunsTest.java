@@ -1,4 +1,4 @@
-package dev.braid.spring.shutdown;
+package dev.braid.spring.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

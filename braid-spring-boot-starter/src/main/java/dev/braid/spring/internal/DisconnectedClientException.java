@@ -1,10 +1,10 @@
-package dev.braid.spring.web;
+package dev.braid.spring.internal;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Indicates that a request was cancelled because its client disconnected. */
-final class DisconnectedClientException extends IOException {
+public final class DisconnectedClientException extends IOException {
 
     private static final long serialVersionUID = 1;
 
