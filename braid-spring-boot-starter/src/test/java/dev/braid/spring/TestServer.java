@@ -1,7 +1,5 @@
 package dev.braid.spring;
 
-import dev.braid.spring.shutdown.BraidShutdownAutoConfiguration;
-import dev.braid.spring.web.BraidWebAutoConfiguration;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,15 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
-import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration;
-import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
-import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
-import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
-import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
-import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
@@ -37,21 +27,9 @@ public final class TestServer implements AutoCloseable {
         this.application = application;
     }
 
-    /** A minimal web application, to keep startup fast. */
+    /** A minimal web application, to keep startup fast. Its auto-configurations are listed in {@code META-INF/spring}. */
     @Configuration(proxyBeanMethods = false)
-    @ImportAutoConfiguration({
-        BraidAutoConfiguration.class,
-        BraidShutdownAutoConfiguration.class,
-        BraidWebAutoConfiguration.class,
-        LifecycleAutoConfiguration.class,
-        TaskExecutionAutoConfiguration.class,
-        JacksonAutoConfiguration.class,
-        HttpMessageConvertersAutoConfiguration.class,
-        TomcatServletWebServerAutoConfiguration.class,
-        DispatcherServletAutoConfiguration.class,
-        WebMvcAutoConfiguration.class,
-        ErrorMvcAutoConfiguration.class
-    })
+    @ImportAutoConfiguration
     static class Application {}
 
     /** Starts an application with {@code controller} and properties such as {@code braid.web.timeout=1s}. */

@@ -3,8 +3,6 @@ package dev.braid.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.spring.internal.ApplicationRuns;
-import dev.braid.spring.shutdown.BraidShutdownAutoConfiguration;
-import dev.braid.spring.web.BraidWebAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,13 +10,16 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.DispatcherServlet;
 
 /** Tests the conditions that enable the web and shutdown auto-configurations. */
 class WebAndShutdownConditionsTest {
 
-    private static final AutoConfigurations CONFIGURATIONS =
-            AutoConfigurations.of(BraidAutoConfiguration.class, BraidShutdownAutoConfiguration.class, BraidWebAutoConfiguration.class);
+    private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(
+            BraidAutoConfiguration.class,
+            ClassUtils.resolveClassName("dev.braid.spring.shutdown.BraidShutdownAutoConfiguration", null),
+            ClassUtils.resolveClassName("dev.braid.spring.web.BraidWebAutoConfiguration", null));
 
     private final WebApplicationContextRunner web = new WebApplicationContextRunner().withConfiguration(CONFIGURATIONS);
 

@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
 /** Gives the application's runs a common parent context, so that shutdown can wait for them and cancel them. */
 @AutoConfiguration(afterName = "dev.braid.spring.cluster.BraidClusterAutoConfiguration")
 @EnableConfigurationProperties({ShutdownProperties.class, LifecycleProperties.class})
-public class BraidShutdownAutoConfiguration {
+class BraidShutdownAutoConfiguration {
 
     @Bean
     ApplicationRuns braidApplicationRuns() {

@@ -1,7 +1,6 @@
 package dev.braid.spring.web;
 
 import dev.braid.spring.internal.ApplicationRuns;
-import dev.braid.spring.shutdown.BraidShutdownAutoConfiguration;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -16,12 +15,12 @@ import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Gives each Spring MVC request a context with a deadline, and sends error responses for cancelled requests. */
-@AutoConfiguration(after = BraidShutdownAutoConfiguration.class)
+@AutoConfiguration(afterName = "dev.braid.spring.shutdown.BraidShutdownAutoConfiguration")
 @ConditionalOnBean(ApplicationRuns.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass({DispatcherServlet.class, FilterRegistrationBean.class})
 @EnableConfigurationProperties(WebProperties.class)
-public class BraidWebAutoConfiguration {
+class BraidWebAutoConfiguration {
 
     /** Places the filter after the observation filters, but before any filter that may run tasks. */
     private static final int FILTER_ORDER = Ordered.HIGHEST_PRECEDENCE + 10;
