@@ -100,6 +100,7 @@
         <dependency>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-prometheus</artifactId>
+          <version>1.68.0-alpha</version>
           <scope>test</scope>
         </dependency>
         <dependency>

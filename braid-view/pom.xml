@@ -14,6 +14,7 @@
   <description>HTML reports, a live dashboard, terminal progress and trace files for Braid runs</description>
 
   <properties>
+    <uplot.version>1.6.30</uplot.version>
     <javadoc.modules>dev.braid.view</javadoc.modules>
     <osgi.imports>org.jspecify.*;resolution:=optional, com.fasterxml.jackson.*;version="[${jackson.oldest},3)"</osgi.imports>
   </properties>

@@ -41,7 +41,7 @@
     <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
-      <version>${fastcsv.version}</version>
+      <version>4.4.1</version>
     </dependency>
     <dependency>
       <groupId>com.google.errorprone</groupId>
