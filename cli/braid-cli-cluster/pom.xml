@@ -5,9 +5,8 @@
 
   <parent>
     <groupId>dev.braid</groupId>
-    <artifactId>braid-parent</artifactId>
+    <artifactId>braid-cli-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>braid-cli-cluster</artifactId>
@@ -15,10 +14,8 @@
   <description>Cluster support for the braid command, loaded on demand</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The launcher passes this directory to the command, which loads its jars on demand. -->
     <jar.directory>${project.build.directory}/lib</jar.directory>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

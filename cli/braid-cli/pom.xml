@@ -5,9 +5,8 @@
 
   <parent>
     <groupId>dev.braid</groupId>
-    <artifactId>braid-parent</artifactId>
+    <artifactId>braid-cli-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>braid-cli</artifactId>
@@ -15,14 +14,12 @@
   <description>The braid command, which runs shell jobs in parallel</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Use source and target, because release makes it impossible to suppress the warning about sun.misc.Signal, even though the JDK
          officially exports that class from jdk.unsupported. -->
     <maven.compiler.release/>
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
     <jar.directory>${project.build.directory}/app</jar.directory>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

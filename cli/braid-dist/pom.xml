@@ -5,9 +5,8 @@
 
   <parent>
     <groupId>dev.braid</groupId>
-    <artifactId>braid-parent</artifactId>
+    <artifactId>braid-cli-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>braid-dist</artifactId>

@@ -54,7 +54,8 @@ is_being_built() {
 # Succeeds if the build is up to date. The same find call also sets `cache_size`, which saves a process at startup.
 is_built() {
   [ -e "$built" ] && { [[ -d $trace && -d $cluster ]] || is_being_built; } || return
-  local files=("$home/pom.xml" "$home"/{braid-{core,view,opentelemetry,hazelcast},cli/braid-cli{,-otlp,-cluster}}/{pom.xml,src/main}) found
+  local files=("$home"/{,cli/}pom.xml) found
+  files+=("$home"/{braid-{core,view,opentelemetry,hazelcast},cli/braid-cli{,-otlp,-cluster}}/{pom.xml,src/main})
   [ ! -e "$cache" ] || files=("$cache" "${files[@]}")
   found=$(find "${files[@]}" -name '*.aot' -printf '%s ' -o -newer "$built" -printf changed -quit)
   cache_size=${found%%[^0-9]*}

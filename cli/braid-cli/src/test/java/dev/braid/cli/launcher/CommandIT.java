@@ -352,7 +352,7 @@ class CommandIT {
         // Work in a copy of the checkout, because other tests use the original cache.
         String copy = """
                 real=$(dirname "$(type -P braid)")
-                mkdir -p jörg/cli/braid-cli/target/cache && cp -a "$real"/{braid,pom.xml} jörg
+                mkdir -p jörg/cli/braid-cli/target/cache && cp -a "$real"/{braid,pom.xml} jörg && cp -a "$real/cli/pom.xml" jörg/cli
                 ln -s -t jörg "$real"/braid-* && ln -s -t jörg/cli "$real"/cli/braid-cli-*
                 cp -a "$real/cli/braid-cli/pom.xml" jörg/cli/braid-cli && ln -s "$real/cli/braid-cli/src" jörg/cli/braid-cli
                 cp -a "$real"/cli/braid-cli/target/{app,app.built} jörg/cli/braid-cli/target
