@@ -28,6 +28,15 @@ class LimitsTest {
     private val daily = slidingWindowRateOf(1_000, 1.days).weighing(Prompt::tokens)
 
     @Test
+    fun a_reference_to_withPermits_or_withRate_accepts_a_single_limit() {
+        val withPermits: (FanOut, Permits) -> FanOut = FanOut::withPermits
+
+        val policy = daily.let(withPermits(one, Permits.of(1))::withRate)
+
+        assertThat(policy).hasToString(one.withPermits(Permits.of(1)).withRate(daily).toString())
+    }
+
+    @Test
     fun a_cost_function_receives_the_element_in_every_form() {
         val memory = Permits.of(100).weighing<Prompt> { it.tokens }
         val policy = one.withPermits(Permits.of(1), memory)
