@@ -9,7 +9,6 @@ import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.MeterProvider;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * An observer that records the durations, counts and outcomes of runs and tasks in OpenTelemetry. Instances are thread-safe and can be
