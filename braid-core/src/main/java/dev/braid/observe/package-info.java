@@ -40,7 +40,6 @@
  * <li>An optional {@linkplain dev.braid.Parts part} failed, and nothing checked its outcome (logged at most once a minute).
  * <li>An {@code onCancel} action, a retry listener or a handler for discarded results threw.
  * <li>A pipeline failed after its terminal signal, or its subscriber threw.
- * <li>A key function returned a {@code byte[]}, which is compared by identity (logged once per function).
  * <li>A JDBC statement could not be cancelled.
  * <li>A cluster lost a busy member, a member was excluded from a call, or a member lost its caller.
  * <li>A member has no cluster secret or rejected a request.
