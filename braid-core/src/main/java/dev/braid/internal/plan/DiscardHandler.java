@@ -126,7 +126,7 @@ public final class DiscardHandler {
                 return rule.action;
             }
         }
-        return closes && value != null && ResponseBodies.isResponse(value) ? bodyAction(value) : null;
+        return closes && value != null && ResponseBodies.hasCloseableBody(value) ? bodyAction(value) : null;
     }
 
     /** Extends {@link #CLOSE} to an HTTP response. This comes last, so that it never shadows the user's own action for responses. */

@@ -9,13 +9,12 @@ final class ResponseBodies {
 
     private ResponseBodies() {}
 
-    static boolean isResponse(Object result) {
-        return HAS_HTTP && result instanceof HttpResponse<?>;
+    /** Other responses must get no action, or a run would retain them in case they have to be discarded. */
+    static boolean hasCloseableBody(Object result) {
+        return HAS_HTTP && result instanceof HttpResponse<?> response && response.body() instanceof AutoCloseable;
     }
 
     static void close(Object response) throws Exception {
-        if (((HttpResponse<?>) response).body() instanceof AutoCloseable body) {
-            body.close();
-        }
+        ((AutoCloseable) ((HttpResponse<?>) response).body()).close();
     }
 }
