@@ -38,7 +38,9 @@ final class CsvDetector {
             return true;
         }
         List<Candidate> regular = regularCandidates();
-        return rows >= SAMPLE_ROWS ? syntax().isPresent() : rows > 1 && regular.size() == 1 && isTrusted(regular.getFirst());
+        return rows >= SAMPLE_ROWS
+                ? syntax().isPresent() || possibleCandidates().size() == 1
+                : rows > 1 && regular.size() == 1 && isTrusted(regular.getFirst());
     }
 
     /** Returns whether the rows so far allow a decision, even if more rows would give a better one. */

@@ -7,11 +7,17 @@ import java.util.Optional;
 /** Splits rows into fields. Not thread-safe. */
 final class CsvSplitter {
 
-    /** Whether nothing has confirmed the separator yet: neither {@code --colsep}, nor a header, nor a row that it splits. */
+    /** Whether nothing has confirmed the separator yet: neither {@code --colsep}, nor the file, nor a row that it splits. */
     private boolean isUnconfirmed;
 
     CsvSplitter(Optional<CsvSyntax> given, Header header) {
         this.isUnconfirmed = given.isEmpty() && !header.isPresent();
+    }
+
+    /** Splits a row that was read from {@code records}. */
+    Job split(Job job, CsvStream records) {
+        isUnconfirmed &= !records.isDeclared();
+        return split(job, records.syntax());
     }
 
     /** @throws InputException if the job's content is not one valid row, or shows that the separator is ambiguous */

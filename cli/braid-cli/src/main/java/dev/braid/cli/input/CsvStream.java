@@ -57,6 +57,9 @@ final class CsvStream extends ChunkStream {
     /** Set by the reader thread before it hands the first record to another thread. */
     private volatile Optional<CsvSyntax> syntax;
 
+    /** Whether the file itself has declared the syntax; written like {@link #syntax}. */
+    private volatile boolean isDeclared;
+
     CsvStream(InputStream text, LineFormat.Table table, Header header, InputGuard guard) {
         this.text = text;
         this.guard = guard;
@@ -69,6 +72,11 @@ final class CsvStream extends ChunkStream {
     /** Returns the syntax of the table. Must be called after a record was read. */
     CsvSyntax syntax() {
         return syntax.orElseThrow();
+    }
+
+    /** Must be called after a record was read. */
+    boolean isDeclared() {
+        return isDeclared;
     }
 
     @Override
@@ -134,6 +142,7 @@ final class CsvStream extends ChunkStream {
         Matcher declaration = SEPARATOR_LINE.matcher(lines);
         if (declaration.lookingAt()) {
             syntax = syntax.or(() -> Optional.of(new CsvSyntax(declaration.group(1).charAt(0))));
+            isDeclared = true;
             discard(CsvRows.after(lines, declaration.end()));
             return true;
         }

@@ -102,7 +102,7 @@ public sealed interface LineFormat {
             var records = new CsvStream(new TextStream(in, Separator.Mode.RECORDS), this, header, guard);
             var splitter = new CsvSplitter(syntax, header);
             var rows = new StreamSource(records, CsvStream.RECORD_END, Header.NONE, guard);
-            return new MappedSource(rows, row -> splitter.split(row, records.syntax()));
+            return new MappedSource(rows, row -> splitter.split(row, records));
         }
 
         @Override

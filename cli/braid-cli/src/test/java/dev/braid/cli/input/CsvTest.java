@@ -98,6 +98,20 @@ class CsvTest {
     }
 
     @Test
+    void a_declared_separator_is_not_doubted_in_a_table_of_one_column() {
+        assertThat(read("sep=;\n1,5\n2,5\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
+                .containsExactly(List.of("1,5"), List.of("2,5"));
+    }
+
+    @Test
+    void a_rare_separator_is_reported_after_ten_rows_without_waiting_for_more() {
+        var detector = new CsvDetector("a;b\n" + "c\n".repeat(9), Header.NONE);
+
+        assertThat(detector.isCertain()).isTrue();
+        assertThat(detector.syntax()).isEmpty();
+    }
+
+    @Test
     void a_table_of_only_empty_rows_has_no_records() {
         assertThat(read(";;\r\n;;\r\n".getBytes(StandardCharsets.UTF_8), Optional.empty())).isEmpty();
     }
