@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>A cancellation never proves that nothing was stored.</b> If cancellation occurs during a transaction's last statement or later, the
  * transaction is stored completely or not at all. The same holds for an auto-commit statement. In auto-commit mode, a batch, script or
- * procedure keeps whatever it has committed.
+ * procedure keeps whatever it has committed. An attempt whose write is left running is {@linkplain dev.braid.jdbc##retries not retried}.
  *
  * <p>Once a statement has been rejected or cancelled, the cancelled task cannot commit that transaction, unless the commit bypasses the
  * wrapper, as a JTA commit does. Braid cannot know about statements that a task never attempts, so <b>roll back if you leave a transaction
@@ -61,7 +61,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If an auto-commit write is cancelled while waiting for a synchronous standby, PostgreSQL commits it, but <b>a failover may lose the
  *       write</b>.
- *   <li>On MySQL and MariaDB, an auto-commit write, DDL or a procedure call is not stopped, and keeps running after its task is cancelled.
+ *   <li>On MySQL and MariaDB, DDL, procedure calls and {@linkplain dev.braid.jdbc##mysql some auto-commit writes} are not stopped, and keep
+ *       running after their task is cancelled.
  *   <li><b>A write to a MyISAM or Aria table can stop halfway inside a transaction</b>, or in a function that a query calls, because these
  *       engines cannot roll back. Run such writes in a shield.
  *   <li>An interrupt can close an H2 file database and <b>lose committed rows</b>, so {@linkplain Context#shielded() shield} each use of a
@@ -125,9 +126,10 @@ public final class CancellableJdbc {
      * PostgreSQL's driver waits for its {@code cancelSignalTimeout}, 10 seconds by default.
      *
      * <p>On MySQL and MariaDB, this method first asks the session for its {@linkplain dev.braid.jdbc##mysql identity}, once per physical
-     * connection, which resets {@code ROW_COUNT()} and {@code FOUND_ROWS()}. An auto-commit write is left to finish. However, this method
-     * sees only the SQL that the server is running at that moment, so it may stop a procedure or script during a query. With a multi-host
-     * URL, MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
+     * connection, which resets {@code ROW_COUNT()} and {@code FOUND_ROWS()}. This method sees only the SQL that the server is running at
+     * that moment, so it may stop a script, or a procedure during a query. It leaves an auto-commit write to finish where the wrapper
+     * would, and also if the database user can see any stored procedure, because the write may be one of its steps. With a multi-host URL,
+     * MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
      *
      * <p>If a cancel request has stopped PostgreSQL's wait for a synchronous standby, the function sees a successful write, but this method
      * throws the context's exception. Braid checks only the statement's last execution, so do not close the statement in the function.

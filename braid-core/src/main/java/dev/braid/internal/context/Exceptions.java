@@ -41,9 +41,15 @@ public final class Exceptions {
     // Deadlines. All exceptions for the same deadline share an identifying token. These exceptions include the cancellation causes of the
     // context that owns the deadline and of its descendants. They also include the copies that are made when a cause is thrown.
 
+    private static final class DeadlineToken {
+
+        /** The note that copies get, or null; written by a cancelled task before it finishes. */
+        volatile @Nullable ExceptionNote note;
+    }
+
     /** Creates the cause with which a context is cancelled when its own deadline passes. */
     public static DeadlineExceededException deadlineExceeded(DeadlineProgress progress) {
-        return ExceptionAccess.DEADLINE_EXCEEDED.get().create(progress, new Object());
+        return ExceptionAccess.DEADLINE_EXCEEDED.get().create(progress, new DeadlineToken());
     }
 
     /** Like {@link #deadlineExceeded(DeadlineProgress)}, for a context without tasks. */
@@ -59,7 +65,20 @@ public final class Exceptions {
 
     /** Returns a copy of {@code cause} for the calling thread to throw, with that thread's stack trace. */
     public static DeadlineExceededException copyOf(DeadlineExceededException cause) {
-        return ExceptionAccess.DEADLINE_EXCEEDED.get().copyOf(cause);
+        DeadlineAccess access = ExceptionAccess.DEADLINE_EXCEEDED.get();
+        DeadlineExceededException copy = access.copyOf(cause);
+        ExceptionNote note = access.deadlineOf(cause) instanceof DeadlineToken token ? token.note : null;
+        if (note != null) {
+            copy.addSuppressed(note);
+        }
+        return copy;
+    }
+
+    /** Adds {@code note} to all exceptions about the same deadline as {@code cause} that are {@linkplain #copyOf thrown} from now on. */
+    public static void addToCopies(DeadlineExceededException cause, ExceptionNote note) {
+        if (ExceptionAccess.DEADLINE_EXCEEDED.get().deadlineOf(cause) instanceof DeadlineToken token) {
+            token.note = note;
+        }
     }
 
     static boolean areAboutSameDeadline(DeadlineExceededException one, DeadlineExceededException other) {

@@ -133,7 +133,7 @@ public final class Failures {
      * after {@value #MAX_VISITED} exceptions, because a {@code getCause()} that creates a new exception on each call forms an infinite
      * chain.
      */
-    static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
+    public static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
         Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
         List<Throwable> open = new ArrayList<>(4);
         open.add(from);

@@ -1,8 +1,11 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.attempt.UncertainWrite;
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.run.CurrentTask;
+import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
+import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -35,6 +38,13 @@ final class CommittedWrites {
         if (hasUncommittedWrite) {
             hasJustCommitted = interrupt == InterruptStatus.NONE;
             report(interrupt);
+        }
+    }
+
+    /** A commit that outlasts the grace period is interrupted, which closes its socket but does not stop it. */
+    void onCommitFailed(SQLException failure) {
+        if (hasUncommittedWrite && InterruptTarget.isCallerInterrupted() && DriverQuirks.isConnectionFailure(failure)) {
+            UncertainWrite.report();
         }
     }
 

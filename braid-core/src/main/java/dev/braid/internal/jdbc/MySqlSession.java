@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.jdbc.KillRule.Verdict;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -10,7 +11,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +51,9 @@ final class MySqlSession {
     /** Null if the session cannot be verified. Written by the thread that is using the connection, and read by the cancelling thread. */
     private volatile @Nullable Identity identity;
 
+    /** Whether the server was asked for the identity, and did not tell. Written and read like {@link #identity}. */
+    private volatile boolean isRefused;
+
     private MySqlSession(Connection connection, @Nullable MySqlDriver driver) {
         this.connection = connection;
         this.driver = driver;
@@ -79,6 +82,7 @@ final class MySqlSession {
             if (current != handshake) {
                 Optional<Identity> known = IDENTITIES.get(current);
                 identity = known == null ? null : known.orElse(null);
+                isRefused = known != null && known.isEmpty();
                 handshake = known == null ? null : current;
             }
             return current == handshake;
@@ -130,20 +134,30 @@ final class MySqlSession {
         }
     }
 
-    /** Sends one cancel request, if {@code mayStop} accepts the SQL that the session is running, which is null if the session is idle. */
-    void cancel(Statement statement, Predicate<@Nullable String> mayStop) throws ReflectiveOperationException, SQLException {
+    /** Returns whether no cancel request will ever be sent, as opposed to the identity not having been looked up yet. */
+    boolean isUnverifiable() {
+        return driver == null || isRefused;
+    }
+
+    /** Sends one cancel request. Returns false if {@code rule} spares the statement instead. */
+    boolean cancel(Statement statement, KillRule rule) throws ReflectiveOperationException, SQLException {
         Identity target = identity;
         if (driver == null || target == null) {
             throw new SQLException("no cancel request was sent, because this driver, pool or proxy does not reveal the session's identity");
         }
         if (driver.isCancellable(statement)) {
             try (Connection second = driver.connect(); Statement kill = second.createStatement()) {
-                if (mayStop.test(verify(second, target).runningSql())) {
-                    driver.markCancelled(statement);
-                    kill.execute("KILL QUERY " + target.connectionId());
+                Verdict verdict = rule.judge(second, verify(second, target).runningSql());
+                if (verdict == Verdict.SPARE) {
+                    return false;
                 }
+                if (verdict == Verdict.KILL) {
+                    driver.markCancelled(statement);
+                }
+                kill.execute("KILL QUERY " + target.connectionId());
             }
         }
+        return true;
     }
 
     /** Does not block. Connector/J is not asked, because it would wait for the statement, and gets no request for a closed one anyway. */
@@ -152,10 +166,10 @@ final class MySqlSession {
     }
 
     /**
-     * Closes the socket, and then the session at the server, if that can be reached and {@code mayStop} agrees as in {@link #cancel}.
+     * Closes the socket, and then the session at the server, if that can be reached and {@code rule} does not spare its statement.
      * Returns false, and does nothing, if the driver offers no safe way to close the socket.
      */
-    boolean abort(Predicate<@Nullable String> mayStop) throws ReflectiveOperationException, SQLException, IOException {
+    boolean abort(KillRule rule) throws ReflectiveOperationException, SQLException, IOException {
         if (driver == null || !driver.closeSocket()) {
             return false;
         }
@@ -163,7 +177,7 @@ final class MySqlSession {
         // MariaDB's driver may have sent all the entries of a batch, and the server would still run them.
         if (target != null && driver instanceof MySqlDriver.MariaDb) {
             try (Connection second = driver.connect(); Statement kill = second.createStatement()) {
-                if (mayStop.test(verify(second, target).runningSql())) {
+                if (rule.judge(second, verify(second, target).runningSql()) != Verdict.SPARE) {
                     kill.execute("KILL " + target.connectionId());
                 }
             } catch (ReflectiveOperationException | SQLException expected) {

@@ -152,12 +152,13 @@ final class SqlText {
                 && UNKNOWN_FUNCTION.matcher(HARMLESS_CALL.matcher(text).replaceAll("(")).find();
     }
 
-    /**
-     * Returns whether MySQL or MariaDB can stop this SQL without keeping a part of its writes. Outside a transaction, the table may be one
-     * that cannot roll back. DDL, a procedure or a script may commit even inside a transaction.
-     */
-    boolean isSafeToKill(boolean inTransaction) {
-        return !mayCommit && (inTransaction || !(writesRows || (hasWithClause && WRITE_AFTER_WITH.matcher(text).find())));
+    /** Returns whether this SQL may commit even inside a transaction, as DDL or a procedure can in MySQL and MariaDB. */
+    boolean mayCommit() {
+        return mayCommit;
+    }
+
+    boolean mayWriteRows() {
+        return writesRows || (hasWithClause && WRITE_AFTER_WITH.matcher(text).find());
     }
 
     /** Returns whether another statement could change this one's result just by running first. Too slow to call for every statement. */

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.jdbc.KillRule.Verdict;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -10,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 final class UnwrappedStatement implements CancelTarget {
 
     private final Statement statement;
+    private final MySqlCatalog catalog = new MySqlCatalog();
     private @Nullable Connection connection;
     private @Nullable MySqlSession mySql;
     private boolean inTransaction;
+    private boolean corruptsSubqueries;
 
     /** Must be called before the statement runs, because some drivers would wait for it to finish. */
     UnwrappedStatement(Statement statement) {
@@ -23,6 +26,7 @@ final class UnwrappedStatement implements CancelTarget {
             mySql = MySqlSession.of(connection);
             if (mySql != null) {
                 inTransaction = !connection.getAutoCommit();
+                corruptsSubqueries = DriverQuirks.cancellingCorruptsSubqueries(connection);
                 if (statement.getFetchSize() == 0 || statement.getResultSet() == null) { // otherwise the query would drain a stream
                     identify(mySql);
                 }
@@ -57,13 +61,14 @@ final class UnwrappedStatement implements CancelTarget {
         }
     }
 
+    /** Always returns true, because a statement that is spared may be followed by one that can be stopped. */
     @Override
-    public void cancel() throws ReflectiveOperationException, SQLException {
+    public boolean cancel() throws ReflectiveOperationException, SQLException {
         if (mySql != null) {
             if (!mySql.isKnownToBeClosed(statement)) {
-                mySql.cancel(statement, this::mayStop);
+                mySql.cancel(statement, this::judge);
             }
-            return;
+            return true;
         }
         try {
             statement.cancel();
@@ -73,15 +78,27 @@ final class UnwrappedStatement implements CancelTarget {
                 throw e;
             }
         }
+        return true;
     }
 
     @Override
     public boolean abort() throws Exception {
-        return mySql != null ? mySql.abort(this::mayStop) : CancelTarget.super.abort();
+        return mySql != null ? mySql.abort(this::judge) : CancelTarget.super.abort();
     }
 
-    private boolean mayStop(@Nullable String runningSql) {
-        return runningSql != null && new SqlText(runningSql).isSafeToKill(inTransaction);
+    private Verdict judge(Connection second, @Nullable String runningSql) {
+        SqlText sql = runningSql == null ? null : new SqlText(runningSql);
+        if (sql == null || sql.mayCommit()) {
+            return Verdict.SPARE;
+        }
+        if (inTransaction || !sql.mayWriteRows()) {
+            return Verdict.KILL;
+        }
+        // The server shows a procedure's current statement in place of the CALL, so any write may be one step of a procedure.
+        boolean isSpared = (corruptsSubqueries && sql.mayYieldSubquery())
+                || catalog.mayHaveTableWithoutRollback(second)
+                || catalog.mayHaveProcedure(second);
+        return isSpared ? Verdict.SPARE : Verdict.KILL;
     }
 
     @Override

@@ -27,8 +27,8 @@ public final class AttemptState {
 
     private int number = 1;
 
-    /** Whether this attempt must not be retried; set by the attempt's threads, and read after they have finished. */
-    private boolean isRetryForbidden;
+    /** Why this attempt must not be retried, or null if it may; set by the attempt's threads, and read after they have finished. */
+    private @Nullable String retryRefusal;
 
     /** The cluster members that retries should avoid; written by the threads of the task's remote attempts, and reset by the next task. */
     private volatile TriedMembers triedMembers = TriedMembers.NONE;
@@ -75,7 +75,7 @@ public final class AttemptState {
     /** Records that an attempt is starting. Attempts are numbered from 1. */
     public void begin(int number) {
         this.number = number;
-        isRetryForbidden = false;
+        retryRefusal = null;
         if (number == 1 && !triedMembers.names().isEmpty()) {
             triedMembers = TriedMembers.NONE;
         }
@@ -85,13 +85,22 @@ public final class AttemptState {
         return number;
     }
 
-    /** Makes this attempt the task's last. Any thread that the attempt has started may call this. */
+    /** Like {@link #forbidRetry(String)}, for an attempt that has had lasting effects despite its timeout. */
     public void forbidRetry() {
-        isRetryForbidden = true;
+        forbidRetry("the attempt timed out, and a retry would repeat its shielded or committed work");
+    }
+
+    /** Makes this attempt the task's last. Any thread that the attempt has started may call this. */
+    public void forbidRetry(String reason) {
+        retryRefusal = reason;
     }
 
     public boolean isRetryForbidden() {
-        return isRetryForbidden;
+        return retryRefusal != null;
+    }
+
+    public @Nullable String retryRefusal() {
+        return retryRefusal;
     }
 
     /** Returns the cluster members that this attempt should avoid. Any thread that the attempt has started may call this. */

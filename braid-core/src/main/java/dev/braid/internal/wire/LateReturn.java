@@ -13,5 +13,5 @@ public record LateReturn(@Nullable Object value, AttemptEnding ending) implement
     private static final long serialVersionUID = 1;
 
     /** The message of a suppressed exception that tells the caller not to retry a timeout. */
-    public static final String TIMED_OUT_IN_SHIELD = "the timeout expired inside a shield";
+    public static final String NO_RETRY = "the attempt may have had lasting effects despite its timeout";
 }

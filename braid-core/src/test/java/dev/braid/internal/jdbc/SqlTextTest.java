@@ -123,9 +123,11 @@ class SqlTextTest {
             repair table t                                         | false | false
             /*! delete from t */                                   | false | false
             """)
-    void mysql_may_stop_only_queries_and_the_dml_of_a_transaction(String sql, boolean inAutoCommitMode, boolean inTransaction) {
-        assertThat(new SqlText(sql).isSafeToKill(false)).isEqualTo(inAutoCommitMode);
-        assertThat(new SqlText(sql).isSafeToKill(true)).isEqualTo(inTransaction);
+    void writes_and_statements_that_may_commit_are_recognized(String sql, boolean isFreeOfWrites, boolean staysInTransaction) {
+        var text = new SqlText(sql);
+
+        assertThat(!text.mayCommit() && !text.mayWriteRows()).isEqualTo(isFreeOfWrites);
+        assertThat(!text.mayCommit()).isEqualTo(staysInTransaction);
     }
 
     @Test

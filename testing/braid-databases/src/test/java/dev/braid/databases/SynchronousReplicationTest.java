@@ -9,7 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Retry;
 import dev.braid.TaskRunnable;
+import dev.braid.TaskTimeoutException;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
 import dev.braid.jdbc.CancellableJdbc;
@@ -19,6 +22,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -94,6 +100,44 @@ class SynchronousReplicationTest {
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             assertUnacknowledged(insert::executeUpdate);
         }
+    }
+
+    @Test
+    void an_unreplicated_write_is_not_retried() throws Exception {
+        assertNotRetried(Duration.ZERO, () -> statement.execute(INSERT)); // the clock stands still, so only one cancel request is sent
+    }
+
+    @Test
+    void a_commit_that_is_interrupted_after_the_grace_period_is_not_retried() throws Exception {
+        assertNotRetried(Duration.ofSeconds(1), () -> {
+            statement.getConnection().setAutoCommit(false);
+            statement.execute(INSERT);
+            statement.getConnection().commit();
+        });
+    }
+
+    private static void assertNotRetried(Duration step, TaskRunnable<SQLException> write) throws Exception {
+        var clock = new SteppedClock();
+        var attempts = new AtomicInteger();
+        FanOut policy = FanOut.limit(1).withTaskTimeout(Duration.ofHours(1)).withRetry(Retry.times(1));
+        Context context = clock.call(() -> Context.current().withCancel());
+        var call = new FutureTask<@Nullable Throwable>(() -> catchThrowable(() -> context.run(() -> policy.run(() -> {
+            if (attempts.incrementAndGet() == 1) {
+                write.run();
+            }
+        }))));
+        Thread.startVirtualThread(call);
+        await(() -> isWaitingFor("SyncRep"));
+        clock.advance(Duration.ofHours(1));
+        await(() -> {
+            clock.advance(step);
+            return call.isDone();
+        });
+        server.execute("select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'");
+        await(() -> !isWaitingFor("SyncRep"));
+
+        assertThat(call.get()).isInstanceOf(TaskTimeoutException.class);
+        assertThat(attempts).hasValue(1);
     }
 
     @Test
