@@ -37,20 +37,26 @@
  * thread-local with a {@code ThreadLocalAccessor} in Micrometer's {@code ContextRegistry}. They do not inherit its transaction or Hibernate
  * session. A task that calls a repository gets its own session. A plain {@code FanOut.limit(8)} may lack spans and metrics.
  *
- * <h2>Routing data sources</h2>
+ * <h2>Tenants</h2>
  *
- * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key. If the caller has a key, and a task starts
- * with none, the key is lost. The router then refuses the task's connections with an {@code SQLException}, unless the task selects a key,
- * or the caller's key leads to the default target. The same applies to nested calls, executors and all parts of a pipeline. To use the
- * default target on purpose, register the thread-local and clear it in the task. Clearing it in a propagator counts as a loss.
+ * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key, or the identifier that Hibernate's
+ * {@code CurrentTenantIdentifierResolver} returns. The key is lost if a task has the one that a new thread gets, whether null or a default,
+ * and its caller had another that was not propagated. The same applies to nested calls, executors and all parts of a pipeline.
  *
- * <p>For this check, the starter calls {@code determineCurrentLookupKey} when a call or task starts, so that method should be fast and have
- * no side effects. It hides the current transaction from these lookups, so a read/write split is not affected. These cases are not checked:
+ * <p>A router then refuses the task's connections with an {@code SQLException}, unless both keys lead to the same target. Hibernate refuses
+ * to open a session, unless the session is given its tenant explicitly. With a schema or database per tenant, the Hibernate 7.1 of Spring
+ * Boot 4.0 reports that as a {@code ClassCastException} for {@code TenantDidNotReachTask}.
+ *
+ * <p>A task or a propagator may select any other key. Selecting the default on purpose looks like a loss until the thread-local is
+ * registered, and so does a read/write split by a thread-local.
+ *
+ * <p>For this check, the starter looks the key up when a call or task starts, and sometimes on new threads, so the lookup should be fast
+ * and have no side effects. It hides the current transaction from these lookups, so a split by the read-only flag is not affected. These
+ * cases are not checked:
  *
  * <ul>
- *   <li>A key that falls back to a default, which looks like a key that the task has selected. Return null instead, and call
- *       {@code setDefaultTargetDataSource}.
- *   <li>A router whose key varies between lookups, such as a round robin.
+ *   <li>A key that varies between lookups or between new threads, such as a round robin.
+ *   <li>A key that an earlier task has left on the thread, which looks like a key that the task has selected.
  *   <li>A router that is neither a proxied bean nor behind one. A Kotlin router must be {@code open}, and a lazy proxy's read-only router
  *       must be a bean itself.
  *   <li>A key of which only a part is lost.
@@ -215,7 +221,7 @@
  * <ul>
  *   <li>The {@code fanout} endpoint returns JSON, or text for {@code Accept: text/plain}.
  *   <li>The {@code fanoutpage} dashboard shows configured policies and those derived from them. In Spring MVC, it sends Spring Security's
- *       CSRF token.
+ *       CSRF token. It can cancel runs, over HTTP or JMX, only if its own or the default endpoint access is set to {@code unrestricted}.
  *   <li>The {@code health} endpoint counts runs and running tasks under {@code fanOut}, if {@code management.endpoint.health.show-details}
  *       allows it. The status is always {@code UP}, because slow tasks are no reason for a restart.
  * </ul>

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An inherited handwritten propagator may select a role or a replica that the calling task has since changed. The copies before it are
  * therefore set again after it. Merely moving them would break a propagator that reads the copied state.
  *
+ * <p>The checks are also applied between a copy and a handwritten propagator, because that propagator may replace the copied value.
+ *
  * <p>The methods throw {@link dev.braid.FanOutException} if a propagator fails. {@code label} is the name of the run, for that message.
  */
 public final class StateCapture {
@@ -147,7 +149,16 @@ public final class StateCapture {
         Propagation named = outer.declared().and(own);
         Propagation all = Propagation.of(List.of(), ofContext.list()).and(DefaultPropagation.get()).and(outer.applied()).and(named);
         Propagator lastRole = lastHandwritten(outer.applied(), named);
+        List<Capture> checks = new ArrayList<>(0);
         for (Propagator propagator : all.propagators()) {
+            if (propagator instanceof PropagationCheck) {
+                checks.add(partOf(propagator));
+            }
+        }
+        for (Propagator propagator : all.propagators()) {
+            if (Propagation.isHandwritten(propagator) && !parts.isEmpty() && parts.getLast().source() instanceof CopyingPropagator) {
+                parts.addAll(checks);
+            }
             if (!(propagator instanceof PropagationCheck)) {
                 Capture part = partOf(propagator);
                 boolean isOnlyInherited = outer.hasApplied(propagator) && !named.includes(propagator);
@@ -157,11 +168,7 @@ public final class StateCapture {
                 parts.addAll(parts.stream().filter(part -> part.source() instanceof CopyingPropagator).toList());
             }
         }
-        for (Propagator propagator : all.propagators()) {
-            if (propagator instanceof PropagationCheck) {
-                parts.add(partOf(propagator));
-            }
-        }
+        parts.addAll(checks);
         return stateOf(bindAll(all.scopedValues()), parts, outer.applied().and(named.inheritable()));
     }
 

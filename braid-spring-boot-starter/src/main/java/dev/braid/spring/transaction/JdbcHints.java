@@ -48,6 +48,8 @@ final class JdbcHints implements RuntimeHintsRegistrar {
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.PoolEntry", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD))
                 .registerTypeIfPresent(loader, "org.springframework.jdbc.datasource.ConnectionHolder",
-                        type -> type.withField(CallerTransactions.TRANSACTION_FIELD));
+                        type -> type.withField(CallerTransactions.TRANSACTION_FIELD))
+                .registerTypeIfPresent(loader, "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource",
+                        type -> type.withField(Router.LENIENT_FIELD));
     }
 }

@@ -1,67 +1,85 @@
 package dev.braid.spring.transaction;
 
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * Reads the lookup key of a routing data source.
- *
- * <p>A router whose key varies between two lookups balances load. It is ignored from then on, because every further lookup would skew a
- * round robin.
- */
+/** A routing data source, which refuses a task's connection if the task has {@linkplain RoutingCheck lost} its caller's lookup key. */
 final class Router {
+
+    static final String LENIENT_FIELD = "lenientFallback";
 
     private static final Method LOOKUP =
             Objects.requireNonNull(ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineCurrentLookupKey"));
-
-    /** Bound during a lookup, so that a key function that calls Braid does not recurse. */
-    private static final ScopedValue<Boolean> IN_LOOKUP = ScopedValue.newInstance();
 
     static {
         ReflectionUtils.makeAccessible(LOOKUP);
     }
 
     private final AbstractRoutingDataSource source;
+    private final TenantKey key;
 
-    /** Whether the key has been seen to vary; written by the thread that saw it. */
-    private volatile boolean isBalancing;
+    /** Whether a key without a target leads to the default target, as opposed to a failure or a target that is created on demand. */
+    private final boolean defaultsUnknownKeys;
 
     Router(AbstractRoutingDataSource source) {
         this.source = source;
+        this.key = new TenantKey(() -> ReflectionUtils.invokeMethod(LOOKUP, source));
+        this.defaultsUnknownKeys = inherits("determineTargetDataSource") && inherits("getConnection")
+                && Boolean.TRUE.equals(new DirectFieldAccessor(source).getPropertyValue(LENIENT_FIELD));
+    }
+
+    private boolean inherits(String name) {
+        Method method = ReflectionUtils.findMethod(source.getClass(), name);
+        return method != null && method.getDeclaringClass() == AbstractRoutingDataSource.class;
+    }
+
+    /** Throws if {@code source} would route by a key that the calling task has lost. */
+    static void checkConnection(DataSource source) throws SQLException {
+        Router router = RoutingCheck.mayHaveLoss() ? RouterRegistry.routerBehind(source) : null;
+        while (router != null) {
+            if (RoutingCheck.isLost(router.key, router::leadsElsewhere) && !isReadingConnectionDefaults()) {
+                throw new SQLException("a connection was refused, because the caller's lookup key for "
+                        + ClassUtils.getUserClass(router.source).getName() + " did not reach this task, which would use another"
+                        + " database. " + RoutingCheck.remedy());
+            }
+            router = RouterRegistry.routerBehind(router.targetOf(router.key.steady()));
+        }
     }
 
     AbstractRoutingDataSource source() {
         return source;
     }
 
-    boolean isBalancing() {
-        return isBalancing;
-    }
-
-    /** Returns whether a task would use another data source if it lost {@code key}, which is the calling thread's key. */
-    boolean canLose(@Nullable Object key) {
-        if (key == null || isBalancing) {
-            return false;
-        }
-        DataSource target = targetsByKey().get(key);
-        return target == null || target != source.getResolvedDefaultDataSource();
-    }
-
-    /** Returns the data source that the router would choose for {@code key}, if it does not override how it chooses. */
-    @Nullable DataSource targetOf(@Nullable Object key) {
-        DataSource target = key == null ? null : targetsByKey().get(key);
-        return target == null ? source.getResolvedDefaultDataSource() : target;
+    TenantKey key() {
+        return key;
     }
 
     Stream<DataSource> targets() {
         return Stream.concat(targetsByKey().values().stream(), Stream.ofNullable(source.getResolvedDefaultDataSource()));
+    }
+
+    private boolean leadsElsewhere(Object callerKey, @Nullable Object taskKey) {
+        return !hasKnownTarget(callerKey) || !hasKnownTarget(taskKey) || targetOf(callerKey) != targetOf(taskKey);
+    }
+
+    private boolean hasKnownTarget(@Nullable Object lookupKey) {
+        return lookupKey == null || defaultsUnknownKeys || targetsByKey().containsKey(lookupKey);
+    }
+
+    /** Returns the data source that the router would choose for {@code lookupKey}, if it does not override how it chooses. */
+    private @Nullable DataSource targetOf(@Nullable Object lookupKey) {
+        DataSource target = lookupKey == null ? null : targetsByKey().get(lookupKey);
+        return target == null ? source.getResolvedDefaultDataSource() : target;
     }
 
     private Map<Object, DataSource> targetsByKey() {
@@ -72,61 +90,10 @@ final class Router {
         }
     }
 
-    /** Like {@link #key}, but reads the key twice to find out whether the router balances load. */
-    @Nullable Object steadyKey() {
-        Object key = key();
-        if (!isBalancing && !Objects.equals(key, key())) {
-            isBalancing = true;
-        }
-        return key;
-    }
-
-    /**
-     * Returns the calling thread's key, or null if it has none or the router is ignored. The router sees no transaction, because tasks do
-     * not join their caller's transaction, and a read/write split is therefore meant to give them another key.
-     */
-    @Nullable Object key() {
-        if (isBalancing || IN_LOOKUP.isBound()) {
-            return null;
-        }
-        TransactionState transaction = TransactionState.current();
-        if (transaction.equals(TransactionState.NONE)) {
-            return lookUp();
-        }
-        TransactionState.NONE.apply();
-        try {
-            return lookUp();
-        } finally {
-            transaction.apply();
-        }
-    }
-
-    private @Nullable Object lookUp() {
-        try {
-            return ScopedValue.where(IN_LOOKUP, true).<@Nullable Object, RuntimeException>call(() ->
-                    ReflectionUtils.invokeMethod(LOOKUP, source));
-        } catch (RuntimeException _) {
-            return null; // a router may insist on a key, but the caller may not need a connection at all
-        }
-    }
-
-    private record TransactionState(boolean active, boolean readOnly, @Nullable String name, @Nullable Integer isolation) {
-
-        static final TransactionState NONE = new TransactionState(false, false, null, null);
-
-        static TransactionState current() {
-            return new TransactionState(
-                    TransactionSynchronizationManager.isActualTransactionActive(),
-                    TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
-                    TransactionSynchronizationManager.getCurrentTransactionName(),
-                    TransactionSynchronizationManager.getCurrentTransactionIsolationLevel());
-        }
-
-        void apply() {
-            TransactionSynchronizationManager.setActualTransactionActive(active);
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
-            TransactionSynchronizationManager.setCurrentTransactionName(name);
-            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(isolation);
-        }
+    /** Returns whether a lazy proxy is opening the connection from which it learns the default isolation level and auto-commit mode. */
+    private static boolean isReadingConnectionDefaults() {
+        return StackWalker.getInstance().walk(frames -> frames.anyMatch(frame ->
+                frame.getClassName().equals(LazyConnectionDataSourceProxy.class.getName())
+                        && frame.getMethodName().equals("checkDefaultConnectionProperties")));
     }
 }

@@ -23,27 +23,29 @@ final class RouterRegistry {
     /** The routers of each bean's latest instance. Guarded by {@code this}. */
     private final Map<String, List<Router>> byBean = new HashMap<>();
 
-    static List<Router> all() {
-        return ALL;
-    }
-
     /** Adds the routers that {@code bean} is or leads to. The bean must be initialized, and must not be the starter's proxy. */
     void add(String name, DataSource bean) {
         List<Router> found = new ArrayList<>();
         collect(bean, found);
         synchronized (this) {
-            ALL.removeAll(byBean.getOrDefault(name, List.of()));
+            forget(byBean.getOrDefault(name, List.of()));
             byBean.remove(name);
             if (!found.isEmpty()) {
                 byBean.put(name, found);
                 ALL.addAll(found);
+                found.forEach(router -> TenantKey.CHECKED.add(router.key()));
             }
         }
     }
 
     synchronized void clear() {
-        byBean.values().forEach(ALL::removeAll);
+        byBean.values().forEach(RouterRegistry::forget);
         byBean.clear();
+    }
+
+    private static void forget(List<Router> routers) {
+        ALL.removeAll(routers);
+        routers.forEach(router -> TenantKey.CHECKED.remove(router.key()));
     }
 
     private static void collect(DataSource source, List<Router> found) {

@@ -16,7 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -161,12 +165,8 @@ class RoutingCheckTest {
     @Test
     void a_propagator_may_select_another_key() throws InterruptedException {
         DataSource source = bean(new Routing(TENANT::get));
-        Propagator asAcme = () -> () -> {
-            TENANT.set("acme");
-            return TENANT::remove;
-        };
 
-        assertThat(PLAIN.withPropagator(asAcme).call(() -> nameOf(source))).isEqualTo("acme");
+        assertThat(PLAIN.withPropagator(selecting("acme")).call(() -> nameOf(source))).isEqualTo("acme");
     }
 
     @Test
@@ -201,11 +201,181 @@ class RoutingCheckTest {
         }
     }
 
-    @Test
-    void a_task_may_select_the_key_that_the_router_falls_back_to() throws InterruptedException {
-        DataSource source = bean(new Routing(() -> Objects.requireNonNullElse(TENANT.get(), "acme")));
+    private static Object tenantOrAcme() {
+        return Objects.requireNonNullElse(TENANT.get(), "acme");
+    }
 
-        assertThat(PLAIN.map(List.of("acme", "globex"), tenant -> nameAs(tenant, source))).containsExactly("acme", "globex");
+    @ParameterizedTest
+    @MethodSource("places")
+    void a_fallback_key_does_not_hide_the_loss(Place place) throws Exception {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        assertRefused(() -> place.run(PLAIN, () -> nameOf(source)));
+        assertThat(place.run(PLAIN, () -> nameAs("globex", source))).isEqualTo("globex");
+        assertThat(place.run(PLAIN.withPropagator(Propagator.of(TENANT)), () -> nameOf(source))).isEqualTo("globex");
+    }
+
+    @ParameterizedTest
+    @MethodSource("places")
+    void a_task_may_select_the_fallback_once_the_key_is_propagated(Place place) throws Exception {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        assertRefused(() -> place.run(PLAIN, () -> nameAs("acme", source)));
+        assertThat(place.run(PLAIN.withPropagator(Propagator.of(TENANT)), () -> nameAs("acme", source))).isEqualTo("acme");
+    }
+
+    @ParameterizedTest
+    @MethodSource("places")
+    void a_caller_that_has_the_fallback_has_nothing_to_lose(Place place) throws Exception {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+        assertRefused(() -> place.run(PLAIN, () -> nameOf(source)));
+        TENANT.remove();
+
+        assertThat(place.run(PLAIN, () -> nameOf(source))).isEqualTo("acme");
+        TENANT.set("globex");
+        assertRefused(() -> place.run(PLAIN, () -> nameOf(source)));
+    }
+
+    @Test
+    void with_a_fallback_a_task_may_select_the_key_that_an_earlier_task_left() throws InterruptedException {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        List<String> names = PLAIN.map(List.of("other", "other", "globex", "globex"), tenant -> {
+            TENANT.set(tenant);
+            return nameOf(source);
+        });
+
+        assertThat(names).containsExactly("shared", "shared", "globex", "globex");
+    }
+
+    @Test
+    void a_key_that_an_earlier_task_left_does_not_count_as_propagated() {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        assertRefused(() -> PLAIN.forEach(List.of(1, 2, 3), step -> {
+            if (step == 1) {
+                TENANT.set("globex");
+            } else if (step == 2) {
+                TENANT.remove();
+            } else {
+                nameOf(source);
+            }
+        }));
+    }
+
+    @Test
+    void with_a_fallback_a_propagator_may_select_another_key() throws InterruptedException {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        assertThat(PLAIN.withPropagator(selecting("other")).call(() -> nameOf(source))).isEqualTo("shared");
+    }
+
+    @Test
+    void a_propagator_may_select_the_fallback_once_the_key_is_propagated() throws InterruptedException {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+        FanOut policy = PLAIN.withPropagator(Propagator.of(TENANT)).withPropagator(selecting("acme"));
+
+        assertThat(policy.map(List.of(1, 2), _ -> nameOf(source))).containsExactly("acme", "acme");
+    }
+
+    @Test
+    void a_nested_call_that_selects_the_lost_key_does_not_excuse_the_other_tasks() {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme));
+
+        assertRefused(() -> PLAIN.run(() -> {
+            assertThat(PLAIN.withPropagator(selecting("globex")).call(() -> nameOf(source))).isEqualTo("globex");
+            nameOf(source);
+        }));
+    }
+
+    @Test
+    void a_key_that_leads_to_the_same_database_as_the_fallback_is_not_missed() throws InterruptedException {
+        DataSource both = database("both");
+        DataSource mapped = bean(new Routing(RoutingCheckTest::tenantOrAcme, Map.of("acme", both, "globex", both), database("shared")));
+        DataSource unmapped = bean(new Routing(RoutingCheckTest::tenantOrAcme, Map.of("premium", both), database("shared")));
+
+        assertThat(PLAIN.call(() -> List.of(nameOf(mapped), nameOf(unmapped)))).containsExactly("both", "shared");
+    }
+
+    @Test
+    void a_key_that_leads_to_the_default_database_is_missed_if_the_fallback_leads_elsewhere() {
+        DataSource source = bean(new Routing(RoutingCheckTest::tenantOrAcme, Map.of("acme", database("acme")), database("shared")));
+
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+    }
+
+    @Test
+    void a_key_that_the_router_would_reject_is_missed() {
+        var strict = new Routing(TENANT::get, Map.of(), database("shared"));
+        strict.setLenientFallback(false);
+        DataSource source = bean(strict);
+
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+    }
+
+    @Test
+    void a_propagated_key_may_fail_over_to_the_fallback_during_a_call() throws InterruptedException {
+        var isDown = new AtomicBoolean();
+        DataSource source = bean(new Routing(() -> isDown.get() ? "acme" : tenantOrAcme()));
+
+        List<String> names = PLAIN.withPropagator(Propagator.of(TENANT)).map(List.of(1, 2), _ -> {
+            String name = nameOf(source);
+            isDown.set(true);
+            return name;
+        });
+
+        assertThat(names).containsExactly("globex", "acme");
+    }
+
+    @Test
+    void a_failover_of_all_threads_while_a_task_is_queued_is_not_a_loss() throws Exception {
+        var active = new AtomicReference<>("globex");
+        var surveyed = new CountDownLatch(1);
+        Thread caller = Thread.currentThread();
+        DataSource source = bean(new Routing(() -> {
+            String key = active.get();
+            if (Thread.currentThread() != caller && !Thread.currentThread().isVirtual()) {
+                surveyed.countDown();
+            }
+            return key;
+        }));
+        var release = new CountDownLatch(1);
+        try (var executor = PLAIN.executor()) {
+            Future<?> _ = executor.submit(() -> release.await(1, TimeUnit.DAYS));
+            Future<String> queued = executor.submit(() -> nameOf(source));
+            surveyed.await();
+            active.set("acme");
+            release.countDown();
+
+            assertThat(queued.get()).isEqualTo("acme");
+        }
+    }
+
+    @Test
+    void a_caller_may_submit_a_task_while_it_holds_a_lock_that_the_lookup_needs() throws Exception {
+        var lock = new Object();
+        DataSource source = bean(new Routing(() -> {
+            synchronized (lock) {
+                return tenantOrAcme();
+            }
+        }));
+        try (var executor = PLAIN.executor()) {
+            Future<String> name;
+            synchronized (lock) {
+                name = executor.submit(() -> nameAs("globex", source));
+            }
+
+            assertThat(name.get()).isEqualTo("globex");
+        }
+    }
+
+    @Test
+    void a_round_robin_of_threads_is_not_lost() throws InterruptedException {
+        var next = new AtomicInteger();
+        ThreadLocal<Integer> sticky = ThreadLocal.withInitial(() -> next.getAndIncrement() % 2);
+        DataSource source = bean(replicas(2, sticky::get));
+
+        assertThat(PLAIN.threadPerTask().map(Collections.nCopies(20, 1), _ -> nameOf(source))).allMatch(name -> name.startsWith("replica"));
     }
 
     @Test
@@ -276,12 +446,13 @@ class RoutingCheckTest {
     }
 
     @Test
-    void a_read_write_split_by_a_thread_local_gives_tasks_its_initial_value() throws InterruptedException {
+    void a_read_write_split_by_a_thread_local_is_refused_until_it_is_propagated() throws InterruptedException {
         ThreadLocal<String> role = ThreadLocal.withInitial(() -> "acme");
         DataSource source = bean(new Routing(role::get));
 
         role.set("globex");
-        assertThat(PLAIN.call(() -> nameOf(source))).isEqualTo("acme");
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+        assertThat(PLAIN.withPropagator(Propagator.of(role)).call(() -> nameOf(source))).isEqualTo("globex");
         role.remove();
     }
 
@@ -436,6 +607,13 @@ class RoutingCheckTest {
         application.registerBean(DataSource.class, () -> source);
         application.refresh();
         return application.getBean(DataSource.class);
+    }
+
+    private static Propagator selecting(String tenant) {
+        return () -> () -> {
+            TENANT.set(tenant);
+            return TENANT::remove;
+        };
     }
 
     private static Routing replicas(int count, Supplier<@Nullable Object> key) {
