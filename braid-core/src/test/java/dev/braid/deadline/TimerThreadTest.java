@@ -201,7 +201,7 @@ class TimerThreadTest {
             }
         });
         RunPlan plan = PipelineRuns.planOf(Policy.planOf(observed));
-        var pipeline = new PipelineMonitor(plan, () -> 0, () -> 0);
+        var pipeline = new PipelineMonitor(plan, () -> 0, () -> 0, () -> {});
         withoutCarriers.run(() -> PipelineRuns.background(pipeline, PipelineRuns.capture(plan), "publisher", () -> 1, () -> {}).start());
 
         onTimerThread(() -> withoutCarriers.advance(ofSeconds(1)));

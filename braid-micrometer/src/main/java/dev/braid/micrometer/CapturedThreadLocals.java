@@ -1,6 +1,7 @@
 package dev.braid.micrometer;
 
 import dev.braid.Propagator;
+import dev.braid.internal.propagation.ComparableSnapshot;
 import dev.braid.micrometer.internal.SentThreadLocals;
 import io.micrometer.context.ContextSnapshot;
 import java.io.ObjectStreamException;
@@ -8,7 +9,7 @@ import java.io.Serializable;
 import java.util.Map;
 
 /** The thread-locals that a user's factory has captured. Other machines receive {@link SentThreadLocals}. */
-final class CapturedThreadLocals implements Propagator.Snapshot, Serializable {
+final class CapturedThreadLocals implements ComparableSnapshot, Serializable {
 
     private static final long serialVersionUID = 1;
 
@@ -23,7 +24,12 @@ final class CapturedThreadLocals implements Propagator.Snapshot, Serializable {
         return captured.setThreadLocals()::close;
     }
 
+    @Override
+    public Map<?, ?> values() {
+        return captured instanceof Map<?, ?> values ? values : Map.of(); // Micrometer's snapshots are maps
+    }
+
     private Object writeReplace() throws ObjectStreamException {
-        return SentThreadLocals.of(captured instanceof Map<?, ?> values ? values : Map.of()); // Micrometer's snapshots are maps
+        return SentThreadLocals.of(values());
     }
 }

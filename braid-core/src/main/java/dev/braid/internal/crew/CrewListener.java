@@ -6,6 +6,9 @@ public interface CrewListener {
     /** Called each time the concurrency limit prevents another thread from starting. */
     default void onLimitReached() {}
 
+    /** Called by a thread that waits for the crew to close, each time before it parks. */
+    default void beforeJoinerParks() {}
+
     /** Called by the last thread to leave the crew, when no thread is active and all claimed tasks have finished. */
     default void onIdle() {}
 

@@ -22,7 +22,7 @@ final class Joiners {
     /** Parks the calling thread until the crew has closed. */
     void await(Crew crew, CancellationEnforcer enforcer) throws InterruptedException {
         boolean known = add();
-        while (!crew.isClosed()) {
+        for (crew.work().beforeJoinerParks(); !crew.isClosed(); crew.work().beforeJoinerParks()) {
             if (Interrupts.interrupted()) {
                 throw new InterruptedException();
             }

@@ -1,5 +1,7 @@
 package dev.braid.internal.propagation;
 
+import java.util.Collections;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The result of {@link dev.braid.Propagator#of}. */
@@ -12,11 +14,21 @@ public record ThreadLocalPropagator<V extends @Nullable Object>(ThreadLocal<V> t
 
     @Override
     public Snapshot capture() {
-        V captured = threadLocal.get();
-        return () -> {
-            V before = swap(captured);
-            return () -> swap(before);
-        };
+        return new Copy<>(this, threadLocal.get());
+    }
+
+    private record Copy<V extends @Nullable Object>(ThreadLocalPropagator<V> source, V value) implements ComparableSnapshot {
+
+        @Override
+        public Restore set() {
+            V before = source.swap(value);
+            return () -> source.swap(before);
+        }
+
+        @Override
+        public Map<String, V> values() {
+            return Collections.singletonMap("value", value);
+        }
     }
 
     /** Writes only if the value differs, because removing a thread-local costs several times as much as reading it. */

@@ -14,6 +14,9 @@ public interface PipelineReporter {
 
     PipelineDrain drain();
 
+    /** Called by a thread that waits for the pipeline's run, each time before it parks. Must not throw. */
+    void beforeJoinerParks();
+
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 

@@ -374,6 +374,14 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
+    public void beforeJoinerParks() {
+        PipelineReporter pipeline = context.pipeline();
+        if (pipeline != null) {
+            pipeline.beforeJoinerParks();
+        }
+    }
+
+    @Override
     public void onIdle() {
         ends.onIdle();
         try {

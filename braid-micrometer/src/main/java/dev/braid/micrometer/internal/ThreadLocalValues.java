@@ -1,7 +1,7 @@
 package dev.braid.micrometer.internal;
 
 import dev.braid.Propagator.Restore;
-import dev.braid.Propagator.Snapshot;
+import dev.braid.internal.propagation.ComparableSnapshot;
 import java.io.ObjectStreamException;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-locals of one thread. Other machines receive {@link SentThreadLocals}. */
-final class ThreadLocalValues implements Snapshot, Serializable {
+final class ThreadLocalValues implements ComparableSnapshot, Serializable {
 
     private static final long serialVersionUID = 1;
 
@@ -49,11 +49,16 @@ final class ThreadLocalValues implements Snapshot, Serializable {
         }
     }
 
-    private Object writeReplace() throws ObjectStreamException {
+    @Override
+    public Map<Object, @Nullable Object> values() {
         Map<Object, @Nullable Object> byKey = new HashMap<>();
         for (ThreadLocalValue<?> each : values) {
             byKey.put(each.accessor().key(), each.value());
         }
-        return SentThreadLocals.of(byKey);
+        return byKey;
+    }
+
+    private Object writeReplace() throws ObjectStreamException {
+        return SentThreadLocals.of(values());
     }
 }
