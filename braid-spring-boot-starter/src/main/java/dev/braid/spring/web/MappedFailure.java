@@ -3,6 +3,7 @@ package dev.braid.spring.web;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.QueueFullException;
+import dev.braid.TaskTimeoutException;
 import dev.braid.spring.web.WebProperties.ErrorProperties;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +35,7 @@ record MappedFailure(Throwable reason, Problem problem) {
     private static Optional<Problem> problemFor(Throwable thrown, ErrorProperties statuses) {
         return switch (thrown) {
             case DeadlineExceededException _ -> Optional.of(new Problem(statuses.deadlineExceeded(), "The request deadline was exceeded."));
+            case TaskTimeoutException _ -> Optional.of(new Problem(statuses.deadlineExceeded(), "The request timed out."));
             case QueueFullException _ -> Optional.of(new Problem(statuses.queueFull(), "The service is overloaded."));
             case CancelledException _ -> Optional.of(new Problem(statuses.cancelled(), "The request was cancelled."));
             default -> Optional.empty();

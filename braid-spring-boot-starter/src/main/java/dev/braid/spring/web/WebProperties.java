@@ -41,7 +41,7 @@ record WebProperties(
      * @param enabled Whether to map Braid's exceptions to HTTP statuses if the application does not handle them. Clients whose Accept
      *     header prefers text/html to JSON get the application's error page, which receives a fixed message instead of the exception.
      *     In Spring MVC, if the request's deadline has passed, the page gets a new one from braid.web.timeout.
-     * @param deadlineExceeded HTTP status for a DeadlineExceededException. A TaskTimeoutException is not mapped, and results in a 500.
+     * @param deadlineExceeded HTTP status for a DeadlineExceededException or a TaskTimeoutException.
      * @param cancelled HTTP status for a CancelledException.
      * @param queueFull HTTP status for a QueueFullException.
      */

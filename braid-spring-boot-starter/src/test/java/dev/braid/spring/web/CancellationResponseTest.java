@@ -7,6 +7,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Permits;
+import dev.braid.TaskTimeoutException;
 import dev.braid.spring.TestServer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -31,6 +32,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -91,7 +93,17 @@ class CancellationResponseTest {
 
         @GetMapping("/task-timeout")
         void taskTimeout() throws Exception {
-            FanOut.unlimited().withTaskTimeout(Duration.ofMillis(1)).run(() -> Context.sleep(Duration.ofHours(1)));
+            FanOut.unlimited().withName("secret").withTaskTimeout(Duration.ofMillis(1)).run(() -> Context.sleep(Duration.ofHours(1)));
+        }
+
+        @GetMapping("/own-task-timeout")
+        void ownTaskTimeout() {
+            throw new OwnException(new TaskTimeoutException("secret", Duration.ofSeconds(1)));
+        }
+
+        @GetMapping("/explicit-task-timeout")
+        void explicitTaskTimeout() {
+            throw new ResponseStatusException(HttpStatus.CONFLICT, "busy", new TaskTimeoutException("secret", Duration.ofSeconds(1)));
         }
 
         @GetMapping("/download")
@@ -167,7 +179,8 @@ class CancellationResponseTest {
         "/wrapped, 599, The request was cancelled.",
         "/download, 599, The request was cancelled.",
         "/full, 503, The service is overloaded.",
-        "/deadline, 504, The request deadline was exceeded."
+        "/deadline, 504, The request deadline was exceeded.",
+        "/task-timeout, 504, The request timed out."
     })
     void each_exception_maps_to_a_status_and_a_generic_message(String path, int status, String detail, CapturedOutput output)
             throws Exception {
@@ -180,11 +193,9 @@ class CancellationResponseTest {
     }
 
     @Test
-    void a_task_timeout_is_not_mapped_and_results_in_a_500() throws Exception {
-        HttpResponse<String> response = server.get("/task-timeout");
-
-        assertThat(response.statusCode()).isEqualTo(500);
-        assertThat(response.body()).contains("TaskTimeoutException");
+    void the_application_can_choose_the_response_to_a_task_timeout() throws Exception {
+        assertThat(server.get("/own-task-timeout").body()).isEqualTo("handled by the application");
+        assertThat(server.get("/explicit-task-timeout").statusCode()).isEqualTo(409);
     }
 
     @ParameterizedTest
@@ -192,6 +203,7 @@ class CancellationResponseTest {
         "/wrapped, 1h, 599, The request was cancelled.",
         "/full, 1h, 503, The service is overloaded.",
         "/deadline, 1h, 504, The request deadline was exceeded.",
+        "/task-timeout, 1h, 504, The request timed out.",
         "/slow, 1ns, 504, The request deadline was exceeded.",
         "/later, secret, 400, The header timeout must be"
     })

@@ -107,6 +107,22 @@ class WebFluxErrorsTest {
             return Mono.fromCallable(() -> OVERDUE.call(() -> untilCancelled())).subscribeOn(Schedulers.boundedElastic());
         }
 
+        @GetMapping("/task-timeout")
+        Mono<Integer> taskTimeout() {
+            FanOut policy = FanOut.unlimited().withName("secret").withTaskTimeout(Duration.ofMillis(1));
+            return Mono.fromCallable(() -> policy.call(() -> untilCancelled())).subscribeOn(Schedulers.boundedElastic());
+        }
+
+        @GetMapping("/own-task-timeout")
+        Mono<Integer> ownTaskTimeout() {
+            return taskTimeout().onErrorMap(UnsupportedOperationException::new);
+        }
+
+        @GetMapping("/explicit-task-timeout")
+        Mono<Integer> explicitTaskTimeout() {
+            return taskTimeout().onErrorMap(e -> new ResponseStatusException(HttpStatus.CONFLICT, "busy", e));
+        }
+
         @GetMapping("/full")
         Mono<List<Integer>> full() {
             FanOut policy = FanOut.unlimited().withPermits(Permits.of(1).withName("secret").withMaxWaiting(0));
@@ -190,6 +206,7 @@ class WebFluxErrorsTest {
         "/wrapped, 504, The request deadline was exceeded.",
         "/functional, 504, The request deadline was exceeded.",
         "/published, 504, The request deadline was exceeded.",
+        "/task-timeout, 504, The request timed out.",
         "/full, 503, The service is overloaded.",
         "/cancelled, 503, The request was cancelled."
     })
@@ -217,7 +234,7 @@ class WebFluxErrorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/explicit", "/explicit-wrapped", "/annotated"})
+    @ValueSource(strings = {"/explicit", "/explicit-wrapped", "/annotated", "/explicit-task-timeout"})
     void an_explicit_status_is_kept(String path) throws Exception {
         assertThat(server.get(path).statusCode()).isEqualTo(409);
     }
@@ -225,6 +242,7 @@ class WebFluxErrorsTest {
     @Test
     void an_exception_handler_method_takes_precedence() throws Exception {
         assertThat(server.get("/own").body()).isEqualTo("handled by the application");
+        assertThat(server.get("/own-task-timeout").body()).isEqualTo("handled by the application");
     }
 
     @Test
@@ -270,6 +288,13 @@ class WebFluxErrorsTest {
             assertThat(own.get("/cancelled").statusCode()).isEqualTo(599);
         }
         assertThat(output).doesNotContain("no effect in WebFlux");
+    }
+
+    @Test
+    void a_task_timeout_gets_the_status_that_is_configured_for_a_deadline() throws Exception {
+        try (TestServer own = serve(new Controller(), "braid.web.errors.deadline-exceeded=503")) {
+            assertThat(own.get("/task-timeout").statusCode()).isEqualTo(503);
+        }
     }
 
     @Test
