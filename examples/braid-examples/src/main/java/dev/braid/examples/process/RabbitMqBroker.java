@@ -17,6 +17,8 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.braid.examples.process.QueueConsumer.Message;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,8 +34,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link QueueConsumer} to a RabbitMQ 4 queue of UTF-8 messages. Bad messages are published to the queue {@code NAME.dead},
- * because by default a queue has no dead-letter exchange, and drops the messages that a consumer rejects.
+ * Connects a {@link QueueConsumer} to a RabbitMQ 4 queue of UTF-8 messages. Bad messages, and those that are not valid UTF-8, are published
+ * to the queue {@code NAME.dead}, because by default a queue has no dead-letter exchange, and drops the messages that a consumer rejects.
  *
  * <p>By default, a quorum queue also drops a message after 20 redeliveries. Each restart counts against every prefetched message, and so
  * can the broker's acknowledgment timeout of 30 minutes. A message that has been redelivered 10 times is therefore replaced with a fresh
@@ -50,7 +52,7 @@ public final class RabbitMqBroker implements QueueConsumer.Broker {
     private static final int WAIT_SECONDS = 5;
     private static final String REDELIVERIES = "x-delivery-count";
 
-    private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Delivery> inbox = new LinkedBlockingQueue<>();
     private final Map<Long, Delivery> unacknowledged = new ConcurrentHashMap<>();
     private final ExecutorService copier = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private final CompletableFuture<Boolean> unsubscribed = new CompletableFuture<>();
@@ -102,7 +104,19 @@ public final class RabbitMqBroker implements QueueConsumer.Broker {
             channel.basicQos(PREFETCH);
             subscription = channel.basicConsume(queue, false, new Subscriber());
         }
-        return Optional.ofNullable(inbox.poll(timeout.toMillis(), MILLISECONDS));
+        Delivery delivery = inbox.poll(timeout.toMillis(), MILLISECONDS);
+        if (delivery == null) {
+            return Optional.empty();
+        }
+        long id = delivery.getEnvelope().getDeliveryTag();
+        unacknowledged.put(id, delivery);
+        try {
+            return Optional.of(new Message(id, UTF_8.newDecoder().decode(ByteBuffer.wrap(delivery.getBody())).toString()));
+        } catch (CharacterCodingException _) {
+            LOG.log(WARNING, "Moving message " + id + " to " + queue + ".dead, because it is not valid UTF-8");
+            deadLetter(new Message(id, ""));
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -184,8 +198,7 @@ public final class RabbitMqBroker implements QueueConsumer.Broker {
             if (headers(delivery).get(REDELIVERIES) instanceof Number count && count.intValue() >= MAX_REDELIVERIES && renew(delivery)) {
                 channel.basicAck(envelope.getDeliveryTag(), false);
             } else {
-                unacknowledged.put(envelope.getDeliveryTag(), delivery);
-                inbox.add(new Message(envelope.getDeliveryTag(), new String(body, UTF_8)));
+                inbox.add(delivery);
             }
         }
 

@@ -13,9 +13,11 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -144,11 +146,11 @@ class RabbitMqBrokerTest extends BrokerSpec {
 
     @Test
     void a_dead_letter_keeps_its_headers_and_bytes_but_neither_expires_nor_is_routed_again() throws Exception {
-        byte[] bytes = {(byte) 0xff, 0};
+        byte[] bytes = "caf\u00e9\0".getBytes(UTF_8);
         Map<String, Object> headers = Map.of("tenant", 7, "CC", List.of(queue));
         admin.basicPublish("", queue, new AMQP.BasicProperties.Builder().headers(headers).expiration("86400000").build(), bytes);
 
-        try (var consumer = new Running(_ -> { throw new QueueConsumer.BadMessageException("not text"); }, this::store)) {
+        try (var consumer = new Running(_ -> { throw new QueueConsumer.BadMessageException("malformed"); }, this::store)) {
             consumer.await(() -> consumer.settled.get() > 0);
         }
 
@@ -157,6 +159,70 @@ class RabbitMqBrokerTest extends BrokerSpec {
         assertThat(dead.getProps().getHeaders()).containsEntry("tenant", 7).doesNotContainKey("CC");
         assertThat(dead.getProps().getExpiration()).isNull();
         assertThat(remaining()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ff00", "636166e9", "61e282", "eda080"}) // binary, Latin-1, a truncated character, a surrogate
+    void a_message_that_is_not_valid_utf8_goes_to_the_dead_letter_queue_unchanged(String hex) throws Exception {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        admin.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, bytes);
+        send(List.of("1"));
+
+        try (var consumer = new Running(BrokerSpec::accept, this::store)) {
+            consumer.advanceUntil(() -> stored.contains("1"));
+        }
+
+        assertThat(stored).containsExactly("1");
+        assertThat(admin.basicGet(queue + ".dead", true).getBody()).isEqualTo(bytes);
+        assertThat(remaining()).isEmpty();
+    }
+
+    @Test
+    void closing_right_after_an_invalid_message_still_moves_it_and_a_warning_is_logged() throws Exception {
+        admin.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, new byte[] {(byte) 0xff});
+        admin.waitForConfirmsOrDie();
+        List<String> logged = new ArrayList<>();
+        Logger logger = Logger.getLogger(RabbitMqBroker.class.getName());
+        logger.setFilter(entry -> logged.add(entry.getLevel() + " " + entry.getMessage()));
+
+        QueueConsumer.Broker broker = connect();
+        try {
+            assertThat(broker.poll(Duration.ofDays(1))).isEmpty();
+        } finally {
+            broker.close();
+            logger.setFilter(null);
+        }
+
+        assertThat(logged).singleElement().asString().contains("WARNING", queue + ".dead", "not valid UTF-8");
+        assertThat(deadLetters()).hasSize(1);
+        assertThat(remaining()).isEmpty();
+    }
+
+    @Test
+    void an_invalid_message_stays_in_the_queue_if_the_dead_letter_queue_is_missing() throws Exception {
+        QueueConsumer.Broker broker = connect();
+        breakDeadLetterQueue();
+        admin.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, new byte[] {(byte) 0xff});
+
+        try {
+            assertThat(broker.poll(Duration.ofDays(1))).isEmpty();
+        } finally {
+            broker.close();
+        }
+
+        assertThat(remaining()).hasSize(1);
+    }
+
+    @Test
+    void a_valid_message_that_contains_the_replacement_character_is_handled() throws Exception {
+        send(List.of("a\ufffdb"));
+
+        try (var consumer = new Running(BrokerSpec::accept, this::store)) {
+            consumer.advanceUntil(() -> consumer.settled.get() == 1);
+        }
+
+        assertThat(stored).containsExactly("a\ufffdb");
+        assertThat(deadLetters()).isEmpty();
     }
 
     @Override
