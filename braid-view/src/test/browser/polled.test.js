@@ -4,6 +4,17 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { awaitText, open } from './browser.js';
 
+test('a read-only dashboard names the property that allows cancellation', async () => {
+  const page = await open(process.env.PAGE);
+  await awaitText(page, '#summary', '1 running');
+  for (const [status, note] of [[405, 'management.endpoint.fanoutpage.access=unrestricted'], [500, 'The run could not be cancelled.']]) {
+    await page.route(/\/runs\/\d+$/, route => route.fulfill({ status }));
+    await page.click('#cancel');
+    await page.click('#confirm');
+    await awaitText(page, '#note', note);
+  }
+});
+
 test('a polling dashboard shows live updates and can cancel a run', async () => {
   const page = await open(process.env.PAGE);
   await awaitText(page, '#summary', '1 running');

@@ -43,5 +43,7 @@ management:
       exposure:
         include: health, fanout, fanoutpage
   endpoint:
+    fanoutpage:
+      access: unrestricted # lets operators cancel runs; SecurityConfiguration requires them to log in
     health:
       show-details: when-authorized

@@ -26,6 +26,9 @@ import java.util.Map;
  * <tr><td>{@code DELETE /runs/3}</td><td>Empty, after calling {@link #cancel cancel(3)}</td></tr>
  * </table>
  *
+ * <p>For a read-only dashboard, answer the {@code DELETE} request with status 405. The dashboard then reports that the server does not
+ * allow cancelling runs.
+ *
  * <p>{@code braid-spring-boot-starter} provides these endpoints through Spring Boot Actuator.
  */
 public final class EmbeddedPage implements Observer {

@@ -2,13 +2,17 @@ package dev.braid.spring.actuate;
 
 import dev.braid.view.EmbeddedPage;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
-/** Serves the live dashboard, which shows the runs in progress. */
-@Endpoint(id = "fanoutpage")
+/**
+ * Serves the live dashboard, which shows the runs in progress. It is read-only by default, so that exposing all endpoints does not let
+ * their users cancel runs. {@code management.endpoint.fanoutpage.access=unrestricted} allows cancellation.
+ */
+@Endpoint(id = "fanoutpage", defaultAccess = Access.READ_ONLY)
 final class FanOutPageEndpoint {
 
     private final EmbeddedPage page;

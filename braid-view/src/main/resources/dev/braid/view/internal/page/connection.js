@@ -56,14 +56,15 @@ async function linesAfter(last) {
   return (await response.text()).trimEnd().split('\n');
 }
 
-/** Asks the server to cancel a run, and returns whether the request succeeded. */
+/** Asks the server to cancel a run, and returns 'accepted', 'disabled' if the server does not offer cancellation, or 'failed'. */
 export async function cancelRun(run) {
   try {
     const response = isPolled
       ? await fetch(`${location.pathname}/${run.id}`, { method: 'DELETE', headers: [...new URLSearchParams(headers)] })
       : await fetch(`cancel/${run.id}${location.search}`, { method: 'POST' });
-    return response.ok;
+    if (response.ok) return 'accepted';
+    return response.status === 405 ? 'disabled' : 'failed';
   } catch {
-    return false;
+    return 'failed';
   }
 }

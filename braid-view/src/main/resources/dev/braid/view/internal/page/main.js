@@ -23,6 +23,10 @@ import { cancelRun, connect, isLive } from './connection.js';
 const LOST = 'Connection lost. Reconnecting…';
 const RESTARTED = 'The program has restarted. Reload this page to see its new runs.';
 const CANCELLING = 'Cancelling…';
+const REFUSALS = {
+  disabled: 'This server does not allow cancelling runs. In Spring Boot, set management.endpoint.fanoutpage.access=unrestricted.',
+  failed: 'The run could not be cancelled.',
+};
 // The report of an active run reloads after this many milliseconds, unless the user interacts with it.
 const RELOAD = 5000;
 
@@ -199,8 +203,8 @@ function askToCancel() {
 
 async function cancel() {
   byId('question').close();
-  const isAccepted = await cancelRun(analysis.run);
-  byId('note').textContent = !isAccepted ? 'The run could not be cancelled.' : analysis.run?.ended ? '' : CANCELLING;
+  const answer = await cancelRun(analysis.run);
+  byId('note').textContent = REFUSALS[answer] ?? (analysis.run?.ended ? '' : CANCELLING);
 }
 
 function clearNote(text) {
