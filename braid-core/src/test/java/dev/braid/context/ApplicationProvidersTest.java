@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** P11: providers are found through the caller's context class loader. Each test loads its own copy of Braid. */
 class ApplicationProvidersTest {
 
+    private static final ClassLoader JDK = ClassLoader.getPlatformClassLoader();
     private static final List<String> ALL_SEE_ACME = List.of("acme", "acme", "acme", "acme", "1 provided");
 
     @TempDir
@@ -85,7 +86,7 @@ class ApplicationProvidersTest {
 
     @Test
     void P11_each_restart_propagates_its_own_thread_local() throws Exception {
-        try (var base = loader(null, locationOf(FanOut.class), locationOf(Application.class), services)) {
+        try (var base = loader(JDK, locationOf(FanOut.class), locationOf(Application.class), services)) {
             assertThat(run(new RestartLoader(base))).isEqualTo(ALL_SEE_ACME);
             assertThat(run(new RestartLoader(base))).isEqualTo(ALL_SEE_ACME);
         }
@@ -93,7 +94,7 @@ class ApplicationProvidersTest {
 
     @Test
     void P11_applications_that_share_Braid_each_have_their_own_providers() throws Exception {
-        try (var shared = loader(null, locationOf(FanOut.class));
+        try (var shared = loader(JDK, locationOf(FanOut.class));
                 var first = loader(shared, locationOf(Application.class), services);
                 var second = loader(shared, locationOf(Application.class), services);
                 var undeclared = loader(shared, locationOf(Application.class))) {
@@ -107,7 +108,7 @@ class ApplicationProvidersTest {
 
     @Test
     void a_discarded_loader_is_not_kept_alive() throws Exception {
-        try (var base = loader(null, locationOf(FanOut.class), locationOf(Application.class), services)) {
+        try (var base = loader(JDK, locationOf(FanOut.class), locationOf(Application.class), services)) {
             WeakReference<ClassLoader> discarded = restartOnce(base);
 
             while (!discarded.refersTo(null)) { // the test's timeout interrupts this
@@ -121,7 +122,7 @@ class ApplicationProvidersTest {
 
     @Test
     void the_providers_of_another_copy_of_Braid_are_ignored() throws Exception {
-        try (var other = loader(null, locationOf(FanOut.class), locationOf(Application.class), services)) {
+        try (var other = loader(JDK, locationOf(FanOut.class), locationOf(Application.class), services)) {
             assertThat(withContextLoader(other, () -> FanOut.limit(1).call(() -> "done"))).isEqualTo("done");
         }
     }
@@ -129,7 +130,7 @@ class ApplicationProvidersTest {
     @Test
     void a_broken_provider_fails_only_the_calls_of_its_own_application() throws Exception {
         declare("shop.Misspelled");
-        try (var shared = loader(null, locationOf(FanOut.class));
+        try (var shared = loader(JDK, locationOf(FanOut.class));
                 var broken = loader(shared, locationOf(Application.class), services);
                 var healthy = loader(shared, locationOf(Application.class))) {
             assertThatThrownBy(() -> run(broken)).hasMessageContainingAll("Propagator.Provider could not be loaded", "shop.Misspelled");
@@ -163,7 +164,7 @@ class ApplicationProvidersTest {
     }
 
     private static URLClassLoader loader(ClassLoader parent, URL... classes) {
-        return new URLClassLoader(classes, parent == null ? ClassLoader.getPlatformClassLoader() : parent);
+        return new URLClassLoader(classes, parent);
     }
 
     private static URL locationOf(Class<?> type) {

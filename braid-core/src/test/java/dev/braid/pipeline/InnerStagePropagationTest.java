@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Propagator;
 import dev.braid.Retry;
 import dev.braid.support.Tenants;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,12 +92,7 @@ class InnerStagePropagationTest {
     @ParameterizedTest
     @MethodSource("cases")
     void a_caller_without_a_value_has_nothing_to_lose(Nesting nesting, Naming naming) throws Exception {
-        Pipeline<Integer> pipeline = nesting.apply(() -> stage(naming.apply(tenants)));
-        List<Integer> results = new ArrayList<>(pipeline.toList());
-
-        pipeline.forEachOnCaller(results::add);
-
-        assertThat(results).containsExactly(1, 1);
+        assertThat(nesting.apply(() -> stage(naming.apply(tenants))).toList()).containsExactly(1);
     }
 
     @ParameterizedTest
@@ -152,6 +147,23 @@ class InnerStagePropagationTest {
         tenant.get().append("acme");
 
         assertRefused(Pipeline.of(1).flatMap(_ -> stage(PLAIN.withPropagator(Propagator.of(tenant))))::toList);
+    }
+
+    @Test
+    void a_callers_value_that_is_also_a_field_of_the_propagator_is_missed() {
+        record WithDefault(ThreadLocal<String> tenant, String fallback) implements Propagator {
+            @Override
+            public Snapshot capture() {
+                String captured = tenant.get();
+                return () -> {
+                    tenant.set(captured);
+                    return tenant::remove;
+                };
+            }
+        }
+        tenants.tenant.set("acme");
+
+        assertRefused(Pipeline.of(1).flatMap(_ -> stage(PLAIN.withPropagator(new WithDefault(tenants.tenant, "acme"))))::toList);
     }
 
     @Test
@@ -227,6 +239,23 @@ class InnerStagePropagationTest {
             inSink.countDown();
             failed.await();
         }));
+    }
+
+    @Test
+    void a_stage_does_not_wait_for_a_caller_that_is_reading_the_source() {
+        var built = new CountDownLatch(1);
+        Stream<Integer> queue = Stream.of(1, 2).peek(n -> {
+            if (n == 2) {
+                Context.runUnchecked(built::await);
+            }
+        });
+
+        assertRefused(() -> Pipeline.fromStream(() -> queue)
+                .groupBy(n -> n, 2, (_, group) -> group.flatMap(_ -> stage(tenants.copying)).mapError(failure -> {
+                    built.countDown();
+                    return failure;
+                }))
+                .forEachOnCaller(_ -> {}));
     }
 
     @ParameterizedTest

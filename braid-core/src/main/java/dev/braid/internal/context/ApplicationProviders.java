@@ -54,7 +54,8 @@ final class ApplicationProviders {
             return all;
         }
         List<Propagation> found = find(loader).stream().map(ServiceLoader.Provider::get).map(ApplicationProviders::ofProvider).toList();
-        BY_LOADER.put(loader, latest = new ApplicationProviders(loader, found));
+        latest = known = new ApplicationProviders(loader, found);
+        BY_LOADER.put(loader, known);
         return found.stream().reduce(Propagation.NONE, Propagation::and);
     }
 

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads what a propagator captures on the calling thread, in a form that can be compared with another thread's.
  *
- * <p>A handwritten snapshot is usually a lambda, which has no {@code equals}, so its values are the variables that it has captured. Those
- * that come from the propagator itself, such as a fixed role, do not depend on the thread, and are left out.
+ * <p>A handwritten snapshot is usually a lambda, which has no {@code equals}, so its values are the variables that it has captured.
  */
 public final class CapturedValues {
 
@@ -26,7 +25,7 @@ public final class CapturedValues {
 
     private final Map<String, Optional<Object>> values = new HashMap<>();
 
-    /** The propagator, its fields, and the snapshots that have been added. */
+    /** The propagator, and the snapshots that have been added. */
     private final Set<Object> skipped = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private CapturedValues() {}
@@ -35,12 +34,8 @@ public final class CapturedValues {
     public static Map<String, Optional<Object>> of(Propagator propagator) {
         var captured = new CapturedValues();
         try {
-            Snapshot snapshot = propagator.capture();
             captured.skipped.add(propagator);
-            if (!(snapshot instanceof ComparableSnapshot)) {
-                fieldsOf(propagator).ifPresent(own -> own.values().forEach(value -> value.ifPresent(captured.skipped::add)));
-            }
-            captured.add(ROOT, snapshot);
+            captured.add(ROOT, propagator.capture());
         } catch (RuntimeException _) {
             // The thread lacks what the propagator reads. If it is the stage's own thread, the stage reports that.
         }
@@ -49,6 +44,11 @@ public final class CapturedValues {
 
     public static Map<String, Optional<Object>> of(ScopedValue<?> value) {
         return Map.of(ROOT, value.isBound() ? Optional.<Object>ofNullable(value.get()) : Optional.empty());
+    }
+
+    /** Returns whether {@code value} is one of the propagator's own fields, such as a fixed role, rather than the thread's state. */
+    public static boolean isFixedIn(Propagator propagator, Object value) {
+        return fieldsOf(propagator).orElse(Map.of()).values().stream().anyMatch(field -> field.orElse(null) == value);
     }
 
     private void add(String name, @Nullable Object value) {

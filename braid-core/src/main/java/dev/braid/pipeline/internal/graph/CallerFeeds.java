@@ -24,7 +24,6 @@ final class CallerFeeds extends Watchdog {
     private final Thread thread = Thread.currentThread();
     private final Host host;
     private final RunPlan plan;
-    private final WaitingCaller caller;
     private final long graceNanos;
     private final List<CallerFeed> feeds = new CopyOnWriteArrayList<>();
 
@@ -34,11 +33,10 @@ final class CallerFeeds extends Watchdog {
     /** When the current read started; written by the caller, and read by the timer. */
     private volatile long servingSince = NOT_SERVING;
 
-    CallerFeeds(RunPlan plan, WaitingCaller caller, BooleanSupplier hasResults) {
+    CallerFeeds(RunPlan plan, BooleanSupplier hasResults) {
         super(CurrentContext.host());
         this.host = CurrentContext.host();
         this.plan = plan;
-        this.caller = caller;
         this.graceNanos = Durations.nanos(plan.threads().interruption().grace());
         outputs.add(hasResults);
     }
@@ -64,7 +62,6 @@ final class CallerFeeds extends Watchdog {
 
     /** Serves each feed once, and returns whether any of them needed that. Throws only if the caller is cancelled or interrupted. */
     boolean serveOnce() {
-        caller.answer();
         boolean served = false;
         for (CallerFeed feed : feeds) {
             if (feed.needsCaller() && !isBlocked(feed)) {

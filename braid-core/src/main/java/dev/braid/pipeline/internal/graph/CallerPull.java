@@ -14,46 +14,27 @@ final class CallerPull extends FusedPull {
     /** The feeds to serve once per element; null in front of the sink. */
     private final @Nullable CallerFeeds feeds;
 
-    /** Null except in front of the sink. */
-    private final @Nullable WaitingCaller caller;
-
-    private CallerPull(Pull upstream, @Nullable CallerFeeds feeds, @Nullable WaitingCaller caller) {
+    CallerPull(Pull upstream, @Nullable CallerFeeds feeds) {
         super(upstream);
         this.feeds = feeds;
-        this.caller = caller;
-    }
-
-    static CallerPull atEntry(Pull upstream, @Nullable CallerFeeds feeds) {
-        return new CallerPull(upstream, feeds, null);
-    }
-
-    static CallerPull beforeSink(Pull upstream, WaitingCaller caller) {
-        return new CallerPull(upstream, null, caller);
     }
 
     @Override
     public Object next() throws Exception {
         beforePulling();
-        return deliver(upstream.next());
+        return forward(upstream.next());
     }
 
     @Override
     public void pushTo(Downstream to) throws Exception {
         beforePulling();
         upstream.pushTo(next -> {
-            boolean wantsMore = to.push(deliver(next));
+            boolean wantsMore = to.push(forward(next));
             if (wantsMore) {
                 beforePulling();
             }
             return wantsMore;
         });
-    }
-
-    private Object deliver(Object next) {
-        if (caller != null) {
-            caller.stopWaiting();
-        }
-        return forward(next);
     }
 
     private void beforePulling() throws InterruptedException {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +40,9 @@ final class InnerStageCheck {
      */
     private record Baseline(@Nullable Map<String, Optional<Object>> ofCaller, List<Map<String, Optional<Object>>> fresh) {
 
-        boolean isLostIn(Map<String, Optional<Object>> values) {
+        boolean isLostIn(Map<String, Optional<Object>> values, Predicate<Object> isFixed) {
             Stream<String> suspects = ofCaller == null
-                    ? values.keySet().stream()
+                    ? values.keySet().stream().filter(name -> get(values, name).filter(isFixed).isEmpty())
                     : Stream.concat(values.keySet().stream(), ofCaller.keySet().stream())
                             .filter(name -> !get(values, name).equals(get(ofCaller, name)));
             return suspects.anyMatch(name -> get(fresh.getFirst(), name).equals(get(values, name))
@@ -59,23 +60,26 @@ final class InnerStageCheck {
 
     /** Throws if {@code stage}, which is about to be opened on the calling thread, would miss a value that it has {@code named}. */
     void check(String stage, Propagation named) throws InterruptedException {
-        if (caller.isCurrentThread()) {
+        Propagation wanted = named.inheritable();
+        if (wanted == Propagation.NONE || caller.isCurrentThread()) {
             return;
         }
         Propagation arrived = InheritedPropagation.effective(Propagation.of(List.of(), ContextPropagators.current().list()));
-        for (Propagator propagator : named.inheritable().propagators()) {
+        for (Propagator propagator : wanted.propagators()) {
             if (!arrived.includes(propagator)) {
-                check(stage, "withPropagator", Propagation.subjectOf(propagator), () -> CapturedValues.of(propagator));
+                check(stage, "withPropagator", Propagation.subjectOf(propagator), () -> CapturedValues.of(propagator),
+                        value -> CapturedValues.isFixedIn(propagator, value));
             }
         }
-        for (ScopedValue<?> value : named.scopedValues()) {
+        for (ScopedValue<?> value : wanted.scopedValues()) {
             if (!arrived.scopedValues().contains(value)) {
-                check(stage, "withScopedValues", value, () -> CapturedValues.of(value));
+                check(stage, "withScopedValues", value, () -> CapturedValues.of(value), _ -> false);
             }
         }
     }
 
-    private void check(String stage, String option, Object subject, Supplier<Map<String, Optional<Object>>> capture)
+    private void check(
+            String stage, String option, Object subject, Supplier<Map<String, Optional<Object>>> capture, Predicate<Object> isFixed)
             throws InterruptedException {
         Map<String, Optional<Object>> values = capture.get();
         Baseline baseline = baselines.get(subject);
@@ -83,11 +87,11 @@ final class InnerStageCheck {
             baseline = new Baseline(caller.ask(capture).orElse(null), List.of(onFreshThread(capture), onFreshThread(capture)));
             baselines.put(subject, baseline);
         }
-        if (baseline.isLostIn(values)) {
+        if (baseline.isLostIn(values, isFixed)) {
             throw new PolicyStage.IgnoredPolicyException("Pipeline." + stage + ": this stage is inside flatMap, groupBy or using, where its"
                     + " policy's " + option + " cannot capture the caller's value, and "
-                    + (baseline.ofCaller == null ? "the caller is not waiting, so it may have one" : "the caller has another one")
-                    + "; add under(policy -> policy." + option + "(…)) to the outermost pipeline");
+                    + (baseline.ofCaller == null ? "the caller is not waiting, so it may have one" : "the caller captures another one")
+                    + "; pass the same instance to under(policy -> policy." + option + "(…)) on the outermost pipeline");
         }
     }
 

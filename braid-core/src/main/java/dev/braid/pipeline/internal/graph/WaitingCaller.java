@@ -1,84 +1,63 @@
 package dev.braid.pipeline.internal.graph;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Waiter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The thread that has called a pipeline's sink. While it only waits for the run, the run's threads can ask it about its state. */
+/**
+ * The thread that has called a pipeline's sink. If it only waits for the run, the run's threads can ask it about its state.
+ *
+ * <p>The caller of {@code forEachOnCaller} never counts as waiting. It may be blocked in a source or sink that depends on the asking stage,
+ * and asking only while it happens to be idle would make the outcome depend on timing.
+ */
 final class WaitingCaller {
 
     private final long threadId = Thread.currentThread().threadId();
+    private final Queue<Runnable> questions = new ConcurrentLinkedQueue<>();
 
-    /** The caller while it can be asked, and otherwise null. Written by the caller; cleared under the lock. */
-    private volatile @Nullable Thread waiting;
-
-    /** Whether there are {@link #questions}; written under the lock, and read by the caller. */
-    private volatile boolean isAsked;
-
-    @GuardedBy("this")
-    private final List<Runnable> questions = new ArrayList<>(0);
+    /** The caller, or null if it cannot be asked. Written before the run starts. */
+    private @Nullable Thread waiting;
 
     boolean isCurrentThread() {
         return Thread.currentThread().threadId() == threadId;
     }
 
-    /** Called by the caller before the run starts. From now on, it must call {@link #answer} whenever it is unparked. */
+    /** Called by a caller that will call {@link #answer} whenever it is unparked, until the run has finished. */
     void startWaiting() {
         waiting = Thread.currentThread();
     }
 
-    /** Called by the caller before it runs the sink, which may change its state, or block for any length of time. */
-    void stopWaiting() {
-        if (waiting != null) {
-            synchronized (this) {
-                waiting = null;
-            }
-            answer();
-        }
-    }
-
     /** Has the caller evaluate {@code question}, and waits for the result. Returns empty at once if the caller is not waiting. */
     <V> Optional<V> ask(Supplier<V> question) throws InterruptedException {
+        if (waiting == null) {
+            return Optional.empty();
+        }
         var result = new AtomicReference<@Nullable V>();
         var answered = new Waiter();
-        Thread caller;
-        synchronized (this) {
-            caller = waiting;
-            if (caller == null) {
-                return Optional.empty();
+        questions.add(() -> {
+            try {
+                result.set(question.get());
+                answered.signal();
+            } catch (Throwable thrown) {
+                answered.fail(thrown);
             }
-            questions.add(() -> {
-                try {
-                    result.set(question.get());
-                    answered.signal();
-                } catch (Throwable thrown) {
-                    answered.fail(thrown);
-                }
-            });
-            isAsked = true;
-        }
-        LockSupport.unpark(caller);
+        });
+        LockSupport.unpark(waiting);
         answered.await();
         return Optional.ofNullable(result.get());
     }
 
     /** Answers the pending questions. Does nothing on any other thread than the caller. */
     void answer() {
-        while (isAsked && isCurrentThread()) { // a question may block, and so use up the unpark that announced the next one
-            takeQuestions().forEach(Runnable::run);
+        if (isCurrentThread()) {
+            for (Runnable question = questions.poll(); question != null; question = questions.poll()) {
+                question.run();
+            }
         }
-    }
-
-    private synchronized List<Runnable> takeQuestions() {
-        List<Runnable> taken = List.copyOf(questions);
-        questions.clear();
-        isAsked = false;
-        return taken;
     }
 }
