@@ -48,7 +48,8 @@
  * Boot 4.0 reports that as a {@code ClassCastException} for {@code TenantDidNotReachTask}.
  *
  * <p>A task or a propagator may select any other key. Selecting the default on purpose looks like a loss until the thread-local is
- * registered, and so does a read/write split by a thread-local.
+ * registered, and so does a read/write split by a thread-local. An executor's tasks do not get the request, so if the key comes from
+ * there, copy it into a registered thread-local in a filter.
  *
  * <p>For this check, the starter looks the key up when a call or task starts, and sometimes on new threads, so the lookup should be fast
  * and have no side effects. It hides the current transaction from these lookups, so a split by the read-only flag is not affected. These
@@ -59,7 +60,7 @@
  *   <li>A key that an earlier task has left on the thread, which looks like a key that the task has selected.
  *   <li>A router that is neither a proxied bean nor behind one. A Kotlin router must be {@code open}, and a lazy proxy's read-only router
  *       must be a bean itself.
- *   <li>A key of which only a part is lost.
+ *   <li>A key of which only a part is lost, or that the lookup returns only in a transaction.
  *   <li>Tasks on other replicas.
  * </ul>
  *

@@ -2,7 +2,9 @@ package dev.braid.spring.transaction;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,12 @@ final class TenantKey {
     /** Enough to notice a balancer that gives just a few percent of the threads another key. */
     private static final int SAMPLES = 256;
 
+    /** Bounds the memory for {@link #threadBound}. A key that is forgotten costs another lookup. */
+    private static final int MAX_REMEMBERED = 10_000;
+
+    /** The result of a lookup that has thrown. */
+    private static final Object FAILED = new Object();
+
     private static final boolean SPRING_TX = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronizationManager", TenantKey.class.getClassLoader());
 
@@ -34,14 +42,14 @@ final class TenantKey {
     /** Whether the key has been seen to vary; written by the thread that saw it. */
     private volatile boolean isBalancing;
 
-    /** The latest survey; null until a caller has had a key. Any thread may replace it. */
-    private volatile @Nullable Survey survey;
+    /** The fallback that a fresh thread saw last; written by that thread. */
+    private volatile @Nullable Object lastFallback;
+
+    /** The keys that callers had while fresh threads got {@link #lastFallback}, and that therefore belong to a thread. */
+    private final Set<Object> threadBound = ConcurrentHashMap.newKeySet();
 
     /** The last fallback that {@value #SAMPLES} threads agreed on; initially an object that equals no key. Guarded by {@code this}. */
     private @Nullable Object confirmed = new Object();
-
-    /** A thread's key, and the fallback at about the same time. If they differ, the key belongs to the thread. */
-    private record Survey(@Nullable Object key, CompletableFuture<@Nullable Object> fallback) {}
 
     TenantKey(Supplier<@Nullable Object> lookup) {
         this.lookup = lookup;
@@ -56,73 +64,92 @@ final class TenantKey {
      * join their caller's transaction, and a read/write split is therefore meant to give them another key.
      */
     @Nullable Object current() {
-        if (isBalancing || IN_LOOKUP.isBound()) {
-            return null;
-        }
-        return SPRING_TX ? TransactionState.hiddenFrom(this::lookUp) : lookUp();
+        return orNull(read());
     }
 
     /** Like {@link #current}, but reads the key twice to find out whether it balances load. */
     @Nullable Object steady() {
-        Object key = current();
-        if (!isBalancing && !Objects.equals(key, current())) {
-            isBalancing = true;
-        }
-        return isBalancing ? null : key;
+        Object first = read();
+        Object second = read();
+        noteVariation(first, second);
+        return isBalancing ? null : orNull(first == FAILED ? second : first);
     }
 
     /**
-     * Returns the fallback at the time of a call whose caller has {@code key}. A key that all threads share, as with a failover switch, is
-     * its own fallback, and needs a new survey whenever it changes. One survey is enough for a key that belongs to the thread.
+     * Returns the fallback at the time of a call whose caller has {@code key}. The two are equal if the caller has selected nothing, and
+     * the key may then change for all threads, as with a failover switch.
      *
      * <p>Does not block, because the caller may hold a lock that the lookup needs, or be an event loop.
      */
     CompletableFuture<@Nullable Object> fallbackAtCall(Object key) {
-        Survey last = survey;
-        if (last == null || (!key.equals(last.key) && last.fallback.isDone() && Objects.equals(last.key, last.fallback.join()))) {
-            survey = last = new Survey(key, onFreshThread());
+        if (threadBound.contains(key)) {
+            return CompletableFuture.<@Nullable Object>completedFuture(lastFallback);
         }
-        return last.fallback;
+        return onFreshThread(Thread.ofVirtual(), () -> {
+            Object fallback = readFallback();
+            if (!key.equals(fallback)) {
+                threadBound.add(key);
+            }
+            return fallback;
+        });
     }
 
-    /** Returns whether every fresh thread now gets {@code key}. Blocks. */
+    /** Returns whether every fresh thread now gets {@code key}. Waits for platform threads, because the caller may pin the last carrier. */
     boolean isFallback(@Nullable Object key) {
-        CompletableFuture<@Nullable Object> now = onFreshThread();
-        Object fallback = now.join();
-        Survey last = survey;
-        if (last != null && !Objects.equals(fallback, last.fallback.join())) {
-            survey = new Survey(fallback, now);
-        }
-        return Objects.equals(key, fallback) && confirm(fallback);
+        return Objects.equals(key, onFreshThread(Thread.ofPlatform().daemon(), this::readFallback).join()) && confirm(key);
     }
 
     private synchronized boolean confirm(@Nullable Object fallback) {
         if (!Objects.equals(fallback, confirmed)) {
             for (int i = 0; i < SAMPLES && !isBalancing; i++) {
-                if (!Objects.equals(fallback, onFreshThread().join())) {
-                    isBalancing = true;
-                }
+                noteVariation(fallback, onFreshThread(Thread.ofPlatform().daemon(), this::lookUp).join());
             }
             confirmed = fallback;
         }
         return !isBalancing;
     }
 
-    /** Uses a platform thread, because a task that waits for the answer may occupy the last carrier. */
-    private CompletableFuture<@Nullable Object> onFreshThread() {
-        return CompletableFuture.<@Nullable Object>supplyAsync(this::lookUp, action -> {
-            Thread fresh = Thread.ofPlatform().name("braid-tenant-check").daemon().inheritInheritableThreadLocals(false).unstarted(action);
+    /** A lookup that has failed is no evidence, or one failure would turn the check off for good. */
+    private void noteVariation(@Nullable Object one, @Nullable Object other) {
+        if (one != FAILED && other != FAILED && !Objects.equals(one, other)) {
+            isBalancing = true;
+        }
+    }
+
+    private @Nullable Object readFallback() {
+        Object fallback = orNull(lookUp());
+        if (!Objects.equals(fallback, lastFallback) || threadBound.size() >= MAX_REMEMBERED) {
+            threadBound.clear();
+            lastFallback = fallback;
+        }
+        return fallback;
+    }
+
+    private static CompletableFuture<@Nullable Object> onFreshThread(Thread.Builder threads, Supplier<@Nullable Object> reader) {
+        return CompletableFuture.<@Nullable Object>supplyAsync(reader, action -> {
+            Thread fresh = threads.name("braid-tenant-check").inheritInheritableThreadLocals(false).unstarted(action);
             fresh.setContextClassLoader(Thread.currentThread().getContextClassLoader());
             fresh.start();
         });
+    }
+
+    private @Nullable Object read() {
+        if (isBalancing || IN_LOOKUP.isBound()) {
+            return null;
+        }
+        return SPRING_TX ? TransactionState.hiddenFrom(this::lookUp) : lookUp();
     }
 
     private @Nullable Object lookUp() {
         try {
             return ScopedValue.where(IN_LOOKUP, true).<@Nullable Object, RuntimeException>call(lookup::get);
         } catch (RuntimeException | AssertionError _) {
-            return null; // a lookup may insist on a key, but the caller may not need a connection at all
+            return FAILED; // a lookup may insist on a key, but the caller may not need a connection at all
         }
+    }
+
+    private static @Nullable Object orNull(@Nullable Object key) {
+        return key == FAILED ? null : key;
     }
 
     private record TransactionState(boolean active, boolean readOnly, @Nullable String name, @Nullable Integer isolation) {

@@ -307,7 +307,8 @@ class RepeatedSynchronizationTest {
         }
         var comparisons = new AtomicInteger();
         var commits = new AtomicInteger();
-        Runnable registerAll = () -> IntStream.range(0, count).forEach(id -> registerSynchronization(new Counted(id, comparisons, commits)));
+        Runnable registerAll = () ->
+                IntStream.range(0, count).forEach(id -> registerSynchronization(new Counted(id, comparisons, commits)));
 
         Caller.IN_A_TASK.run(() -> transactions.executeWithoutResult(_ -> {
             registerAll.run();

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -327,28 +328,84 @@ class RoutingCheckTest {
         assertThat(names).containsExactly("globex", "acme");
     }
 
-    @Test
-    void a_failover_of_all_threads_while_a_task_is_queued_is_not_a_loss() throws Exception {
-        var active = new AtomicReference<>("globex");
-        var surveyed = new CountDownLatch(1);
-        Thread caller = Thread.currentThread();
-        DataSource source = bean(new Routing(() -> {
-            String key = active.get();
-            if (Thread.currentThread() != caller && !Thread.currentThread().isVirtual()) {
-                surveyed.countDown();
+    /** Routes to the tenant, or else to the database that is active for all threads. */
+    private static final class Failover implements Supplier<@Nullable Object> {
+
+        final AtomicReference<String> active = new AtomicReference<>("acme");
+
+        /** Gets a permit whenever the check has read the key of a fresh thread. */
+        final Semaphore surveys = new Semaphore(0);
+
+        @Override
+        public Object get() {
+            String key = Objects.requireNonNullElse(TENANT.get(), active.get());
+            if (Thread.currentThread().getName().equals("braid-tenant-check")) {
+                surveys.release();
             }
             return key;
-        }));
+        }
+    }
+
+    @Test
+    void a_failover_of_all_threads_while_a_task_is_queued_is_not_a_loss() throws Exception {
+        var failover = new Failover();
+        DataSource source = bean(new Routing(failover));
+        FanOut policy = PLAIN.withPropagator(Propagator.of(TENANT));
         var release = new CountDownLatch(1);
-        try (var executor = PLAIN.executor()) {
+        try (var executor = policy.executor()) {
+            TENANT.set("other");
             Future<?> _ = executor.submit(() -> release.await(1, TimeUnit.DAYS));
+            failover.surveys.acquire();
+            TENANT.remove();
+            failover.active.set("globex");
             Future<String> queued = executor.submit(() -> nameOf(source));
-            surveyed.await();
-            active.set("acme");
+            failover.surveys.acquire();
+            failover.active.set("acme");
             release.countDown();
 
             assertThat(queued.get()).isEqualTo("acme");
         }
+    }
+
+    @Test
+    void a_key_that_was_the_fallback_before_a_failover_can_be_lost() throws InterruptedException {
+        var failover = new Failover();
+        DataSource source = bean(new Routing(failover));
+        TENANT.set("acme");
+        assertThat(PLAIN.call(() -> nameOf(source))).isEqualTo("acme");
+        failover.surveys.acquire();
+
+        failover.active.set("globex");
+
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+    }
+
+    @Test
+    void a_lookup_that_fails_once_does_not_turn_the_check_off() {
+        var isFirst = new AtomicBoolean(true);
+        DataSource source = bean(new Routing(() -> {
+            if (isFirst.getAndSet(false)) {
+                throw new IllegalStateException("the tenant directory is unavailable");
+            }
+            return tenantOrAcme();
+        }));
+
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
+    }
+
+    @Test
+    void a_key_from_state_that_is_not_propagated_can_be_copied_into_a_thread_local_that_is() throws InterruptedException {
+        ThreadLocal<String> request = ThreadLocal.withInitial(() -> "acme");
+        DataSource source = bean(new Routing(() -> Objects.requireNonNullElse(TENANT.get(), request.get())));
+        FanOut policy = PLAIN.withPropagator(Propagator.of(TENANT));
+        TENANT.remove();
+        request.set("globex");
+        assertRefused(() -> policy.call(() -> nameAs("acme", source)));
+
+        TENANT.set(request.get());
+
+        assertThat(policy.call(() -> List.of(nameOf(source), nameAs("acme", source)))).containsExactly("globex", "acme");
     }
 
     @Test

@@ -46,7 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class TenantResolverTest {
 
     private static final FanOut PLAIN = FanOut.limit(2);
-    private static final ThreadLocal<@Nullable String> TENANT = new ThreadLocal<>();
+    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
     enum Separation { COLUMN, SCHEMA }
 
