@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -243,18 +244,11 @@ class InnerStagePropagationTest {
 
     @Test
     void a_stage_does_not_wait_for_a_caller_that_is_reading_the_source() {
-        var built = new CountDownLatch(1);
-        Stream<Integer> queue = Stream.of(1, 2).peek(n -> {
-            if (n == 2) {
-                Context.runUnchecked(built::await);
-            }
-        });
+        var messages = new LinkedBlockingQueue<>(List.of(1));
+        Stream<Integer> queue = Stream.generate(() -> Context.callUnchecked(messages::take));
 
-        assertRefused(() -> Pipeline.fromStream(() -> queue)
-                .groupBy(n -> n, 2, (_, group) -> group.flatMap(_ -> stage(tenants.copying)).mapError(failure -> {
-                    built.countDown();
-                    return failure;
-                }))
+        assertRefused(() -> Pipeline.from(queue)
+                .groupBy(n -> n, 2, (_, group) -> group.parallel(tenants.copying, n -> tenants.see("stage", n)))
                 .forEachOnCaller(_ -> {}));
     }
 

@@ -29,28 +29,15 @@ final class InnerStageCheck {
 
     private final WaitingCaller caller;
 
-    /** By the subject of a propagator. The keys are weak, because a function may create a propagator for each element. */
-    private final Map<Object, Baseline> baselines = Collections.synchronizedMap(new WeakHashMap<>());
+    // By the subject of a propagator. The keys are weak, because a function may create a propagator for each element.
+    private final Map<Object, @Nullable Map<String, Optional<Object>>> ofCaller = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Object, InitialValues> ofFreshThreads = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /**
-     * What other threads capture for one subject.
-     *
-     * @param ofCaller null if the caller could not be asked
-     * @param fresh the values of two fresh threads, which differ if an initial value is a new object each time
-     */
-    private record Baseline(@Nullable Map<String, Optional<Object>> ofCaller, List<Map<String, Optional<Object>>> fresh) {
+    /** What two fresh threads capture. They differ if an initial value is a new object each time. */
+    private record InitialValues(Map<String, Optional<Object>> first, Map<String, Optional<Object>> second) {
 
-        boolean isLostIn(Map<String, Optional<Object>> values, Predicate<Object> isFixed) {
-            Stream<String> suspects = ofCaller == null
-                    ? values.keySet().stream().filter(name -> get(values, name).filter(isFixed).isEmpty())
-                    : Stream.concat(values.keySet().stream(), ofCaller.keySet().stream())
-                            .filter(name -> !get(values, name).equals(get(ofCaller, name)));
-            return suspects.anyMatch(name -> get(fresh.getFirst(), name).equals(get(values, name))
-                    || !get(fresh.getFirst(), name).equals(get(fresh.getLast(), name)));
-        }
-
-        private static Optional<Object> get(Map<String, Optional<Object>> values, String name) {
-            return values.getOrDefault(name, Optional.empty());
+        boolean mayInclude(String name, Optional<Object> value) {
+            return get(first, name).equals(value) || !get(first, name).equals(get(second, name));
         }
     }
 
@@ -82,17 +69,46 @@ final class InnerStageCheck {
             String stage, String option, Object subject, Supplier<Map<String, Optional<Object>>> capture, Predicate<Object> isFixed)
             throws InterruptedException {
         Map<String, Optional<Object>> values = capture.get();
-        Baseline baseline = baselines.get(subject);
-        if (baseline == null) {
-            baseline = new Baseline(caller.ask(capture).orElse(null), List.of(onFreshThread(capture), onFreshThread(capture)));
-            baselines.put(subject, baseline);
+        Map<String, Optional<Object>> expected = callersValues(subject, capture);
+        List<String> suspects = expected == null
+                ? values.keySet().stream().filter(name -> get(values, name).filter(isFixed).isEmpty()).toList()
+                : Stream.concat(values.keySet().stream(), expected.keySet().stream())
+                        .filter(name -> !get(values, name).equals(get(expected, name)))
+                        .toList();
+        if (suspects.isEmpty()) {
+            return;
         }
-        if (baseline.isLostIn(values, isFixed)) {
+        InitialValues initial = initialValues(subject, capture);
+        if (suspects.stream().anyMatch(name -> initial.mayInclude(name, get(values, name)))) {
             throw new PolicyStage.IgnoredPolicyException("Pipeline." + stage + ": this stage is inside flatMap, groupBy or using, where its"
                     + " policy's " + option + " cannot capture the caller's value, and "
-                    + (baseline.ofCaller == null ? "the caller is not waiting, so it may have one" : "the caller captures another one")
+                    + (expected == null ? "the caller is not waiting, so it may have one" : "the caller captures another one")
                     + "; pass the same instance to under(policy -> policy." + option + "(…)) on the outermost pipeline");
         }
+    }
+
+    /** Returns null if the caller cannot be asked. */
+    private @Nullable Map<String, Optional<Object>> callersValues(Object subject, Supplier<Map<String, Optional<Object>>> capture)
+            throws InterruptedException {
+        Map<String, Optional<Object>> known = ofCaller.get(subject);
+        if (known == null) {
+            known = caller.ask(capture).orElse(null);
+            ofCaller.put(subject, known);
+        }
+        return known;
+    }
+
+    private InitialValues initialValues(Object subject, Supplier<Map<String, Optional<Object>>> capture) throws InterruptedException {
+        InitialValues known = ofFreshThreads.get(subject);
+        if (known == null) {
+            known = new InitialValues(onFreshThread(capture), onFreshThread(capture));
+            ofFreshThreads.put(subject, known);
+        }
+        return known;
+    }
+
+    private static Optional<Object> get(Map<String, Optional<Object>> values, String name) {
+        return values.getOrDefault(name, Optional.empty());
     }
 
     private static <V> V onFreshThread(Supplier<V> capture) throws InterruptedException {

@@ -12,7 +12,7 @@ import java.util.List;
 public record PolicyStage(Stage stage, RunPlan policy) implements Stage {
 
     /** Never counts as the failure of an element, because skipping it would skip every element. */
-    static final class IgnoredPolicyException extends IllegalStateException {
+    public static final class IgnoredPolicyException extends IllegalStateException {
 
         private static final long serialVersionUID = 1;
 
