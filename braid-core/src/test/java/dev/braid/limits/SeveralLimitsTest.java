@@ -118,13 +118,13 @@ class SeveralLimitsTest {
     }
 
     @Test
-    void calling_withRate_or_withPermits_again_replaces_the_earlier_limits() {
+    void calling_withRate_or_withPermits_again_with_the_same_limit_changes_nothing() {
         Rate rate = Rate.of(1, ofSeconds(1));
         Permits pool = Permits.of(1).withName("a");
         FanOut several = ALL.withRate(Rate.of(2, ofSeconds(1)), rate).withPermits(pool, Permits.of(1).withName("b"));
 
         assertThat(several).hasToString("FanOut[unlimited, permits \"a\", permits \"b\", rate 1 per 1 s, rate 2 per 1 s]");
-        assertThat(several.withRate(rate).withPermits(pool)).isEqualTo(ALL.withPermits(pool).withRate(rate));
+        assertThat(several.withRate(rate).withPermits(pool)).isEqualTo(several);
     }
 
     @Test

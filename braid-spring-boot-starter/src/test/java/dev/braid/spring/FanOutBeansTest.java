@@ -151,6 +151,19 @@ class FanOutBeansTest {
     }
 
     @Test
+    void a_customizer_adds_its_pool_to_the_configured_one() {
+        Permits global = Permits.of(100);
+        application
+                .withPropertyValues("braid.permits.database=8", "braid.fan-out.lookup.permits=database")
+                .withBean(FanOutCustomizer.class, () -> (_, policy) -> policy.withPermits(global))
+                .run(context -> {
+                    Permits database = context.getBean("database", Permits.class);
+                    FanOut lookup = context.getBean("lookup", FanOut.class);
+                    assertThat(lookup.call(() -> List.of(database.available(), global.available()))).containsExactly(7, 99);
+                });
+    }
+
+    @Test
     void an_invalid_value_is_reported_with_its_property_name() {
         application.withPropertyValues("braid.fan-out.crawl.limit=0").run(context -> assertThat(context)
                 .getFailure()

@@ -17,12 +17,17 @@ public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryO
 
     static final SharedLimitOptions NONE = new SharedLimitOptions(List.of(), List.of(), UnaryOperator.identity(), new PolicyIdentity(null));
 
-    SharedLimitOptions withPermits(List<Permits> permits) {
-        return new SharedLimitOptions(permits, rates, elementOf, identity);
+    /** Returns a copy with the limits of both options, and the other components of {@code later}. */
+    public SharedLimitOptions plus(SharedLimitOptions later) {
+        return new SharedLimitOptions(permits, rates, later.elementOf, later.identity).plusPermits(later.permits).plusRates(later.rates);
     }
 
-    SharedLimitOptions withRates(List<Rate> rates) {
-        return new SharedLimitOptions(permits, rates, elementOf, identity);
+    SharedLimitOptions plusPermits(List<Permits> more) {
+        return new SharedLimitOptions(LimitOrder.union(permits, more, LimitOrder.POOL_ID.get()), rates, elementOf, identity);
+    }
+
+    SharedLimitOptions plusRates(List<Rate> more) {
+        return new SharedLimitOptions(permits, LimitOrder.union(rates, more, LimitOrder.RATE_ID.get()), elementOf, identity);
     }
 
     SharedLimitOptions withElementExtractor(UnaryOperator<Object> elementOf) {
