@@ -76,6 +76,11 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     }
 
     @Override
+    public @Nullable ContextNode ownerContext() {
+        return outer == null ? null : outer.ownerContext();
+    }
+
+    @Override
     public @Nullable RunningTask runningTask() {
         return isBoundHere() ? task : null;
     }

@@ -35,6 +35,13 @@ public final class CurrentContext {
         return current == null ? root() : current.publicContext();
     }
 
+    /** Returns the context of the task or scope block that will receive an exception from the calling code, or else {@link #node()}. */
+    public static ContextNode ownerNode() {
+        ThreadContext current = binding();
+        ContextNode owner = current == null ? null : current.ownerContext();
+        return owner == null ? node() : owner;
+    }
+
     /** Returns a context on the caller's host that can never be cancelled. */
     public static ContextNode root() {
         Host host = host();

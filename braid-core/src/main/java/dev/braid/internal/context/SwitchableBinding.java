@@ -42,6 +42,11 @@ public final class SwitchableBinding implements ThreadContext {
     }
 
     @Override
+    public @Nullable ContextNode ownerContext() {
+        return own.ownerContext();
+    }
+
+    @Override
     public @Nullable Cancellation cancellation() {
         return current().cancellation();
     }

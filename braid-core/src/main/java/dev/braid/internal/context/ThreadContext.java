@@ -14,6 +14,11 @@ public interface ThreadContext extends Cancellation.Caller {
         return context();
     }
 
+    /** Returns the context of the task or scope block that the thread is running, whichever contexts that has entered; null if none. */
+    default @Nullable ContextNode ownerContext() {
+        return context();
+    }
+
     default ContextPropagators propagators() {
         return context().propagators();
     }

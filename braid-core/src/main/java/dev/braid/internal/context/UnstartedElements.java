@@ -75,10 +75,19 @@ public final class UnstartedElements {
 
     /** Attaches the elements of a nested call's exception to the exception that {@code call} reports in its place. Never throws. */
     public static void forward(Throwable nested, Throwable replacement, ContextNode call, String run) {
+        forward(nested, call, replacement, call, run);
+    }
+
+    /** Attaches the elements of an interrupted call to the exception that wraps its interrupt, because that cause is not searched. */
+    public static void forward(InterruptedException interrupt, CancelledException wrapper) {
+        forward(interrupt, null, wrapper, CurrentContext.ownerNode(), "the interrupted call");
+    }
+
+    private static void forward(Throwable nested, @Nullable ContextNode within, Throwable replacement, ContextNode call, String run) {
         try {
-            List<UnstartedElements> found = CancellationReports.isPlainInterrupt(nested) ? List.of() : ofCallsWithin(call, nested);
+            Set<UnstartedElements> found = CancellationReports.isPlainInterrupt(nested) ? Set.of() : find(nested, within);
             if (!found.isEmpty()) {
-                attach(replacement, call, run, found);
+                attach(replacement, call, run, List.copyOf(found));
             }
         } catch (Throwable _) {
             // The elements are omitted if memory is exhausted.

@@ -1,7 +1,6 @@
 package dev.braid.internal.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.host.ContextClassLoader;
@@ -121,7 +120,7 @@ public final class StreamRun {
             }
             throwFailure(started);
         } catch (Throwable thrown) {
-            FailureNote.handOver(thrown, started.context(), CurrentContext.node());
+            FailureNote.handOver(thrown, started.context());
             tasks.closeAfter(started, thrown);
             throw thrown;
         }
@@ -150,7 +149,7 @@ public final class StreamRun {
             started.termination().logErrors();
             started.termination().forwardToCancelledCaller();
         } catch (Throwable thrown) {
-            FailureNote.handOver(thrown, started.context(), CurrentContext.node());
+            FailureNote.handOver(thrown, started.context());
             tasks.closeAfter(started, thrown);
             throw thrown;
         }
