@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The successes and the failures together cover all outcomes, because a cancelled task is listed among the failures, with its
- * cancellation cause. To tell the two kinds apart, match on {@link Outcome.Failure} and {@link Outcome.Cancelled}.
+ * cancellation cause, even if it never started. To tell the two kinds apart, match on {@link Outcome.Failure} and
+ * {@link Outcome.Cancelled}.
  *
  * <p>The returned lists and maps are unmodifiable and preserve the order of the outcomes. A returned map compares keys in the same way as
  * the input map, as described in {@link FanOut#map(Map, TaskFunction)}.
@@ -94,7 +95,7 @@ public final class Outcomes {
      *
      * @throws TasksFailedException if any task failed; the exception contains all failures
      * @throws CancelledException if no task failed but at least one was cancelled; the exception's cause comes from the first cancelled
-     *     task
+     *     task, so after a deadline it is the {@link DeadlineExceededException}
      */
     public static <R extends @Nullable Object> List<R> getOrThrow(Collection<? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(IntStream.iterate(0, index -> index + 1).iterator(), Objects.requireNonNull(outcomes, "outcomes"));

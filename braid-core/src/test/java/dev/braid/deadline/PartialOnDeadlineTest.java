@@ -13,6 +13,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Fork;
 import dev.braid.Outcome;
+import dev.braid.Outcomes;
 import dev.braid.Scope;
 import dev.braid.TaskFunction;
 import dev.braid.support.ManualHost;
@@ -128,22 +129,33 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void the_outcomes_of_an_iterator_cover_only_the_elements_taken_before_the_deadline() throws Exception {
-        assertPartial(atDeadline(function -> {
-            List<Outcome<Integer>> outcomes = PARTIAL.outcomes(TASKS.iterator(), function);
-            assertThat(outcomes).hasSize(4);
-            return outcomes;
+    void one_more_cancelled_outcome_stands_for_the_unread_input() throws Exception {
+        List<Outcome<Integer>> ofIterator = atDeadline(function -> PARTIAL.outcomes(TASKS.iterator(), function));
+        List<Outcome<Integer>> ofStream = atDeadline(function -> PARTIAL.outcomes(TASKS.stream(), function));
+
+        assertThat(List.of(ofIterator, ofStream)).allSatisfy(outcomes -> {
+            assertThat(outcomes).hasSize(5);
+            assertPartial(outcomes);
+        });
+    }
+
+    @Test
+    void outcomes_do_not_look_complete_if_every_task_that_was_read_has_succeeded() throws Exception {
+        List<Outcome<Integer>> outcomes = host.call(() -> PARTIAL.withLimit(1).keepingLateResults().outcomes(TASKS.stream(), task -> {
+            host.advance(ofSeconds(3));
+            return task;
         }));
-        assertPartial(atDeadline(function -> {
-            List<Outcome<Integer>> outcomes = PARTIAL.outcomes(TASKS.stream(), function);
-            assertThat(outcomes).hasSize(4);
-            return outcomes;
-        }));
+
+        assertThat(Outcomes.successes(outcomes)).containsExactly(0);
+        assertThat(Outcomes.failures(outcomes)).singleElement().isInstanceOf(DeadlineExceededException.class);
+        assertThatThrownBy(() -> Outcomes.getOrThrow(outcomes))
+                .isInstanceOf(CancelledException.class)
+                .hasCauseInstanceOf(DeadlineExceededException.class);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3_000})
-    void if_the_iterator_blocks_there_is_one_outcome_for_each_element_already_read(int given) throws Exception {
+    void if_the_iterator_blocks_there_is_an_outcome_for_each_element_read_and_one_for_the_rest(int given) throws Exception {
         var inside = new CountDownLatch(1);
         Iterator<Integer> tasks = IntStream.iterate(0, i -> i + 1)
                 .peek(i -> {
@@ -170,7 +182,7 @@ class PartialOnDeadlineTest {
         }));
 
         clock.join();
-        assertThat(outcomes).hasSize(given).allMatch(
+        assertThat(outcomes).hasSize(given + 1).allMatch(
                 outcome -> outcome instanceof Outcome.Success || outcome instanceof Outcome.Cancelled);
     }
 
