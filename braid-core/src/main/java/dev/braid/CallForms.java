@@ -63,7 +63,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
      * deadline}. This method waits for all parts to finish.
      *
      * <p>Failure tolerance has no effect, because each part is either required or optional. Parts have no elements, so
-     * {@link FanOut#withLimitPer} and {@link FanOut#handlingUnstarted} do not apply either.
+     * {@linkplain FanOut#withLimitPer per-key limits} and {@link FanOut#handlingUnstarted} do not apply either.
      *
      * @throws X the first failure of a required part, or the exception that the block threw
      * @throws DeadlineExceededException if a required part missed the deadline

@@ -1,15 +1,12 @@
 package dev.braid.forms;
 
 import static java.time.Duration.ofHours;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.TaskFunction;
@@ -38,8 +35,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every element that a run has taken from an iterator is passed to a task, even if the run stops early. This lets the task requeue the
- * element.
+ * Every element that a run has taken from an iterator is passed to a task, even if the run is cancelled. This lets the task requeue the
+ * element. A per-key limit withholds such elements instead.
  */
 class TakenElementsTest {
 
@@ -63,7 +60,6 @@ class TakenElementsTest {
                 .flatMap(form -> Stream.of(
                                 Named.of("limit 2", FanOut.limit(2)),
                                 Named.of("unlimited", FanOut.unlimited()),
-                                Named.of("per key", FanOut.limit(2).withLimitPer((Integer task) -> task, 1)),
                                 Named.of("without interrupts", FanOut.limit(2).withoutInterrupts()),
                                 Named.of("with all attempts", FanOut.limit(2)
                                         .withRetry(Retry.times(1))
@@ -109,28 +105,15 @@ class TakenElementsTest {
         assertThat(cancelledInTask).containsExactly(true);
     }
 
-    /** When b1 fails, a2 is still waiting for a1, which has the same key. */
-    @Test
-    void P3_elements_waiting_for_their_key_still_reach_their_tasks_after_cancellation() {
-        Set<String> received = Collections.synchronizedSet(new HashSet<>());
-        FanOut policy = FanOut.limit(2).withLimitPer((String task) -> task.charAt(0), 1);
-
-        Throwable thrown = catchThrowable(() -> policy.forEach(List.of("a1", "a2", "b1").iterator(), task -> {
-            received.add(task);
-            if (task.equals("b1")) {
-                throw new IOException("disk on fire");
-            }
-            new CountDownLatch(1).await();
-        }));
-
-        assertThat(thrown).isInstanceOf(IOException.class);
-        assertThat(received).containsExactlyInAnyOrder("a1", "a2", "b1");
-    }
-
     /** The two attempts of a hedged task form a nested run, and a cancelled run normally starts no tasks. */
     @Test
     void P3_an_element_reaches_a_hedged_task_that_is_cancelled_just_before_its_first_attempt() throws Exception {
         assertThat(attemptedWhenCancelledBeforeRun(2, FanOut.limit(1).withHedge(ofHours(1)))).containsExactly(1);
+    }
+
+    @Test
+    void P3_a_per_key_limit_withholds_the_element_from_such_a_hedged_task() throws Exception {
+        assertThat(attemptedWhenCancelledBeforeRun(2, FanOut.limit(1).withHedge(ofHours(1)).withLimitPer(_ -> "key", 1))).isEmpty();
     }
 
     @Test
@@ -167,6 +150,7 @@ class TakenElementsTest {
         });
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
+        assertThat(FanOut.unstarted(thrown)).hasSize(1 - received.size());
         return received;
     }
 
@@ -178,11 +162,11 @@ class TakenElementsTest {
             Iterator<Object> elements = List.<Object>of("slow", 1, "text", 2).iterator();
             FanOut policy = FanOut.limit(4).withLimitPer(_ -> "same key", 1).handlingUnstarted(String.class, unstarted::add);
 
-            assertThatThrownBy(() -> policy.withTimeout(ofSeconds(1)).forEach(elements, element -> {
-                        started.add(element);
-                        Simulation.sleep(2);
-                    }))
-                    .isInstanceOf(DeadlineExceededException.class);
+            policy.firstSuccess(elements, element -> {
+                started.add(element);
+                Simulation.sleep(1);
+                return element;
+            });
 
             assertThat(started).containsExactly("slow", 1, 2);
             assertThat(unstarted).containsExactly("text");

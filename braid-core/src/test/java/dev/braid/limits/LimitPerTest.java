@@ -258,18 +258,6 @@ class LimitPerTest {
     }
 
     @Test
-    void a_later_withLimitPer_replaces_an_earlier_one() throws Exception {
-        var meeting = new CyclicBarrier(2);
-        FanOut policy = FanOut.limit(2).withLimitPer((Integer task) -> "one", 1).withLimitPer((Integer task) -> "one", 2);
-
-        policy.forEach(List.of(1, 2), task -> {
-            meeting.await();
-        });
-
-        assertThat(meeting.isBroken()).isFalse();
-    }
-
-    @Test
     @NullUnmarked
     void an_invalid_limit_or_key_function_is_rejected_at_once() {
         Function<Integer, Integer> none = null;

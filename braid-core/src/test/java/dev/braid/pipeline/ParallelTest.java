@@ -255,20 +255,6 @@ class ParallelTest {
         });
     }
 
-    @Test
-    void the_parallelPer_key_overrides_the_per_key_limit_of_the_policy() {
-        Simulation.inManySchedules(simulation -> {
-            FanOut policy = FanOut.unlimited().withLimitPer((Integer _) -> "all", 1);
-
-            upTo(5).parallelPer(i -> i, policy, i -> {
-                Simulation.sleep(1);
-                return i;
-            }).count();
-
-            assertThat(simulation.seconds()).isEqualTo(1);
-        });
-    }
-
     @ParameterizedTest
     @EnumSource(Kind.class)
     void each_element_is_retried_according_to_the_policy(Kind kind) {

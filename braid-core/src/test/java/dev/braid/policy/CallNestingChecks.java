@@ -77,7 +77,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("20 at 0");
     }
 
-    static void a_task_still_deferred_at_the_deadline_starts_only_if_it_came_from_an_iterator(Simulation simulation) {
+    static void a_task_still_deferred_at_the_deadline_never_starts(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(10)).withLimitPer(Integer::signum, 1);
 
         assertThatThrownBy(() -> policy.map(List.of(20, 1), sleeping(simulation))).isInstanceOf(DeadlineExceededException.class);
@@ -88,7 +88,7 @@ final class CallNestingChecks {
                     sleep(task);
                 }))
                 .isInstanceOf(DeadlineExceededException.class);
-        assertThat(simulation.notes()).containsExactly("20 at 0", "30 at 10", "2 cancelled at 20");
+        assertThat(simulation.notes()).containsExactly("20 at 0", "30 at 10");
     }
 
     // Options nested inside partial outcomes
@@ -129,7 +129,7 @@ final class CallNestingChecks {
 
         List<Outcome<Integer>> taken =
                 PARTIAL.withLimitPer(Integer::signum, 1).outcomes(List.of(20, 1).iterator(), sleeping(simulation));
-        assertCancelled(taken.getLast(), 1);
+        assertCancelled(taken.getLast(), 0);
     }
 
     static void the_deadline_cancels_an_attempt_but_a_task_with_no_time_for_its_backoff_fails(Simulation simulation) throws Exception {

@@ -46,9 +46,8 @@ class NestingTableTest {
                     CallNestingChecks::a_missed_deadline_is_never_tolerated),
             new Row("deadline", "limit", "a task that waits for a slot never begins",
                     CallNestingChecks::a_task_still_waiting_for_a_slot_at_the_deadline_never_starts),
-            new Row("deadline", "limit per key", "a task that is set aside never begins, "
-                    + "unless it was taken from an iterator: then it begins cancelled (P3)",
-                    CallNestingChecks::a_task_still_deferred_at_the_deadline_starts_only_if_it_came_from_an_iterator),
+            new Row("deadline", "limit per key", "a task that is set aside never begins, whatever the input (P3)",
+                    CallNestingChecks::a_task_still_deferred_at_the_deadline_never_starts),
             new Row("deadline", "retry", "a backoff that would outlast the deadline is not begun: the task fails at once",
                     AttemptNestingChecks::no_backoff_outlasts_the_deadline),
             new Row("deadline", "hedge", "both attempts are cancelled and joined",
@@ -63,8 +62,7 @@ class NestingTableTest {
                     CallNestingChecks::a_task_cancelled_by_the_deadline_does_not_count_as_a_failure),
             new Row("partial", "limit", "a task without a slot is Cancelled, after 0 attempts",
                     CallNestingChecks::a_task_that_never_gets_a_slot_is_cancelled_after_0_attempts),
-            new Row("partial", "limit per key", "a task that was set aside is Cancelled, after 0 attempts, "
-                    + "or in its first if it was taken from an iterator",
+            new Row("partial", "limit per key", "a task that was set aside is Cancelled, after 0 attempts",
                     CallNestingChecks::a_deferred_task_is_cancelled_after_0_attempts),
             new Row("partial", "retry", "an attempt that the deadline ends is Cancelled, with its number; "
                     + "a task whose backoff would outlast the deadline has failed",

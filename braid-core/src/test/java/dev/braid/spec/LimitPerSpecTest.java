@@ -97,7 +97,7 @@ class LimitPerSpecTest {
 
     @ParameterizedTest
     @MethodSource("severalAtOnce")
-    void P3_deferred_tasks_run_after_cancellation_only_if_they_came_from_an_iterator_or_stream(Combination combination) {
+    void P3_deferred_tasks_do_not_run_after_cancellation(Combination combination) {
         var others = new CountDownLatch(1);
         var started = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
@@ -115,8 +115,8 @@ class LimitPerSpecTest {
         })));
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
-        boolean taken = !combination.input().isSized();
-        assertThat(started).as("started tasks: one per key, plus any deferred from an iterator or stream").hasValue(taken ? 5 : 2);
+        assertThat(started).as("started tasks: one per key").hasValue(2);
+        assertThat(FanOut.unstarted(thrown)).isEqualTo(combination.input().isSized() ? List.of() : List.of(1, 2, 3));
     }
 
     private static int key(Integer task) {

@@ -77,7 +77,9 @@ class ReturnedObjectSpecTest {
     void policy_callbacks_and_observers_receive_the_objects_that_tasks_return(Call call) throws Exception {
         assertReceived(call, FanOut.limit(2));
         assertReceived(call, FanOut.limit(2).withHedge(Hedge.after(Duration.ofMinutes(1))));
-        assertReceived(call, FanOut.limit(2).withLimitPer((Object _) -> "key", 1));
+        if (!call.name().equals("parallelPer")) { // it has a per-key limit of its own
+            assertReceived(call, FanOut.limit(2).withLimitPer((Object _) -> "key", 1));
+        }
     }
 
     private static void assertReceived(Call call, FanOut policy) throws Exception {

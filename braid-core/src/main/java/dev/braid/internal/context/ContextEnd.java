@@ -8,16 +8,30 @@ import org.jspecify.annotations.Nullable;
  * @param cause the cancellation cause; null if the context completed without being cancelled
  * @param nanos the time of cancellation on the host's clock, used to decide whether a descendant's own deadline had already passed
  *     unnoticed
- * @param expired whether the context was cancelled by its own or an ancestor's deadline
+ * @param trigger what cancelled this context or the ancestor from which it inherits the cancellation
  */
-public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired) {
+public record ContextEnd(@Nullable Throwable cause, long nanos, Trigger trigger) {
 
-    static final ContextEnd NOT_CANCELLED = new ContextEnd(null, 0, false);
+    /** The kinds of cancellation. The cause cannot tell them apart, because users can cancel a context with any exception. */
+    enum Trigger {
+        DEADLINE,
 
-    private static final ContextEnd NO_MEMORY = new ContextEnd(new StacklessOutOfMemoryError(), 0, false);
+        /** A call no longer needs its remaining tasks, and is not going to throw. */
+        EARLY_STOP,
+
+        OTHER
+    }
+
+    static final ContextEnd NOT_CANCELLED = new ContextEnd(null, 0, Trigger.OTHER);
+
+    private static final ContextEnd NO_MEMORY = new ContextEnd(new StacklessOutOfMemoryError(), 0, Trigger.OTHER);
 
     static ContextEnd cancelled(Throwable cause, long nanos) {
-        return of(cause, nanos, false);
+        return of(cause, nanos, Trigger.OTHER);
+    }
+
+    static ContextEnd stoppedEarly(Throwable cause, long nanos) {
+        return of(cause, nanos, Trigger.EARLY_STOP);
     }
 
     /** Returns the terminal state for a context whose own deadline has passed. */
@@ -28,23 +42,28 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
         } catch (Throwable thrown) {
             cause = thrown;
         }
-        return of(cause, context.deadlineNanos(), true);
+        return of(cause, context.deadlineNanos(), Trigger.DEADLINE);
     }
 
     /** Returns the terminal state that {@code context} inherits when its parent is cancelled with this state and {@code parentCause}. */
     ContextEnd inheritedBy(ContextState context, Throwable parentCause) {
         Throwable own = parentCause;
         try {
-            own = expired ? context.inheritedDeadlineCause(parentCause) : parentCause;
+            own = expired() ? context.inheritedDeadlineCause(parentCause) : parentCause;
         } catch (Throwable thrown) {
             // Fall back to the parent's cause.
         }
-        return of(own, nanos, expired);
+        return of(own, nanos, trigger);
     }
 
-    private static ContextEnd of(Throwable cause, long nanos, boolean expired) {
+    /** Returns whether the context was cancelled by its own or an ancestor's deadline. */
+    boolean expired() {
+        return trigger == Trigger.DEADLINE;
+    }
+
+    private static ContextEnd of(Throwable cause, long nanos, Trigger trigger) {
         try {
-            return new ContextEnd(cause, nanos, expired);
+            return new ContextEnd(cause, nanos, trigger);
         } catch (OutOfMemoryError full) {
             return NO_MEMORY;
         }

@@ -132,6 +132,12 @@ abstract class ContextState {
         return known != null && known.expired() && known.cause() instanceof DeadlineExceededException;
     }
 
+    /** Returns whether this context is recorded as cancelled by its own or an ancestor's {@link ContextTreeNode#stopEarly early stop}. */
+    public final boolean isStoppedEarly() {
+        ContextEnd known = end;
+        return known != null && known.trigger() == ContextEnd.Trigger.EARLY_STOP;
+    }
+
     /**
      * Returns whether this context or an ancestor is recorded as cancelled. Has no side effects. An ancestor counts as cancelled as soon as
      * its cause is set, even if the cancellation has not reached this context yet.

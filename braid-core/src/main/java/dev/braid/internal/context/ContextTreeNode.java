@@ -55,6 +55,11 @@ public abstract class ContextTreeNode extends ContextState {
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
 
+    /** Like {@link #cancel(Throwable)}, for a call that needs no more results, and so ignores what its remaining tasks throw. */
+    public final boolean stopEarly(Throwable reason) {
+        return end() == null && cancel(ContextEnd.stoppedEarly(reason, host().nanoTime()), SystemHost.OFF_TIMER);
+    }
+
     /** Like {@link #cancel(Throwable)}, but user actions run on callback threads, so this does not block. */
     public final void cancelWithoutWaiting(Throwable reason) {
         cancel(reason, host());

@@ -68,6 +68,11 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
         return future instanceof Invocation<?>.InvokedFuture invoked ? invoked.lateResults : null;
     }
 
+    @Override
+    boolean hasLostRace() {
+        return future instanceof Invocation<?>.InvokedFuture invoked && invoked.hasLostRace();
+    }
+
     void failUnlessDone(Throwable thrown) {
         future.fail(thrown);
     }

@@ -50,6 +50,9 @@ final class Invocation<V extends @Nullable Object> {
      */
     private volatile @Nullable V returned;
 
+    /** The future whose result {@code invokeAny} returns, or null; written by the caller before it cancels the other tasks. */
+    private volatile @Nullable Future<V> winner;
+
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
         this.executor = executor;
         this.policy = policy;
@@ -85,6 +88,10 @@ final class Invocation<V extends @Nullable Object> {
             // Do not discard a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
             // other object may be pooled: the caller may have released the object, and this task may then have acquired it.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
+        }
+
+        boolean hasLostRace() {
+            return winner != null;
         }
 
         @Override
@@ -136,7 +143,6 @@ final class Invocation<V extends @Nullable Object> {
         if (late != null) {
             late.markAsRace();
         }
-        Future<V> winner = null;
         try {
             ExecutionException failure = null;
             for (int count = 0; count < futures.size(); count++) {

@@ -172,9 +172,16 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     final void onFutureCancelled(boolean mayInterruptIfRunning) {
         if (removeFromQueue()) {
             cancellable.end();
+        } else if (mayInterruptIfRunning && hasLostRace()) {
+            cancellable.stopEarly(Exceptions.cancelled("invokeAny", " already has its result"));
         } else if (mayInterruptIfRunning) {
             cancel(Exceptions.cancelled("the task's future", " was cancelled"));
         }
+    }
+
+    /** Returns whether this task belongs to an {@code invokeAny} call that has its result. */
+    boolean hasLostRace() {
+        return false;
     }
 
     private boolean removeFromQueue() {

@@ -147,7 +147,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     void cancelIfOptional(Throwable cause) {
         if (cancellable != null && ended == null) {
             cancelledAlone = cause;
-            CurrentTask.cancelOnPurpose(() -> cancellable.cancel(cause));
+            CurrentTask.cancelOnPurpose(() -> cancellable.stopEarly(cause));
         }
     }
 

@@ -38,6 +38,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
 
+    public RemoteForms {
+        if (Policy.planOf(policy).elements().hasOrderPerKey()) {
+            throw new IllegalStateException("FanOut.on: the policy has withOrderPer, which a cluster cannot guarantee, because a lost"
+                    + " member's task can finish after its successors; run the tasks locally, or use withLimitPer(key, 1) if they can"
+                    + " detect that");
+        }
+    }
+
     /** Runs a local form, such as {@code map}, with the plan, tasks and function of a clustered run. */
     @FunctionalInterface
     public interface LocalForm<T, R extends @Nullable Object, A extends @Nullable Object> {

@@ -144,6 +144,12 @@ public abstract class CancellableTask implements ContextSupplier {
         return own != null && own.cancel(cause);
     }
 
+    /** Like {@link #cancel(Throwable)}, for a task whose result is no longer needed; see {@link ContextNode#stopEarly}. */
+    public final boolean stopEarly(Throwable cause) {
+        ContextNode own = ownContext();
+        return own != null && own.stopEarly(cause);
+    }
+
     /** Like {@link #cancel(Throwable)}, but hands the {@code onCancel} actions to {@code actions}. */
     final void cancel(Throwable cause, Executor actions) {
         ContextNode own = ownContext();

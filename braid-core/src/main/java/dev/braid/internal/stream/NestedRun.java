@@ -66,10 +66,12 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
             pipeline.onFinished(this);
             return List.of();
         }
-        // The pipeline's deadline may have passed even though this run is not cancelled yet. If so, the deadline must become the
-        // cancellation cause.
-        started.context().applyOverdueCancellation();
-        started.abort(Exceptions.cancelled(name, ": no more results are needed"));
+        Throwable cause = Exceptions.cancelled(name, ": no more results are needed");
+        if (pipeline.hasFailed()) {
+            started.context().applyOverdueCancellation();
+            started.context().cancel(cause); // not an early stop, because the pipeline's exception can carry unstarted elements
+        }
+        started.abort(cause);
         pipeline.onFinished(this);
         return started.termination().failures();
     }

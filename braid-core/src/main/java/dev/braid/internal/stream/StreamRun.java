@@ -143,8 +143,8 @@ public final class StreamRun {
             if (!started.abort(Exceptions.cancelled(title, why))) {
                 return; // the reader, or an earlier close, has concluded the run
             }
-            if (started.termination().hasWithheld()) {
-                throwFailure(started); // the reader has not seen the failure, which carries the elements that were not started
+            if (started.termination().mustReportWithheld()) {
+                throwFailure(started); // the reader has not seen the exception, which carries the elements that were not started
             }
             started.termination().logErrors();
             started.termination().forwardToCancelledCaller();

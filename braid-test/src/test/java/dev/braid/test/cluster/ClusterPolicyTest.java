@@ -6,6 +6,7 @@ import static dev.braid.test.cluster.Calls.numbers;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
@@ -67,6 +68,15 @@ class ClusterPolicyTest {
 
         assertThat(Journal.maxAtOncePer(Journal.Entry::member)).containsOnly(Map.entry("a", 3L), Map.entry("b", 3L));
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(4_500));
+    }
+
+    @VirtualTimeTest
+    void withOrderPer_is_rejected_because_a_lost_member_could_break_the_order() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a", "b");
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> CALLS.withOrderPer((Integer number) -> number % 2).on(cluster))
+                .withMessageContainingAll("a lost member's task can finish after its successors", "withLimitPer(key, 1)");
     }
 
     @VirtualTimeTest

@@ -129,7 +129,7 @@ class OptionsAndFormsTest {
     }
 
     private static Effect effect(Set<String> without, Set<String> with) {
-        if (with.stream().anyMatch(note -> note.matches("threw (ClassCast|Engine|IllegalArgument)Exception at 0"))) {
+        if (with.stream().anyMatch(note -> note.matches("threw (ClassCast|Engine|IllegalArgument|IllegalState)Exception at 0"))) {
             return Effect.REJECTED;
         }
         return with.equals(without) ? Effect.NONE : Effect.APPLIES;

@@ -1,7 +1,8 @@
 package dev.braid.pipeline.internal.sink;
 
-import dev.braid.CancellableContext;
 import dev.braid.Context;
+import dev.braid.internal.context.CancellableContextNode;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SwitchableBinding;
@@ -65,7 +66,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     /**
      * The pipeline's context, written by the task when it starts. Once this field is set, the task is responsible for the terminal signal.
      */
-    private volatile @Nullable CancellableContext pipelineContext;
+    private volatile @Nullable ContextNode pipelineContext;
 
     /** When the pipeline is asked for the first element. */
     public enum Start {
@@ -140,9 +141,11 @@ public final class PipelineSubscription implements Flow.Subscription {
         if (before.ended) {
             return;
         }
-        Objects.requireNonNull(pipelineContext).cancel();
+        Throwable cause = Exceptions.cancelled(opened.plan().label(), ": its subscription was cancelled");
+        Objects.requireNonNull(pipelineContext).applyOverdueCancellation();
+        pipelineContext.stopEarly(cause);
         if (before == PULLING) {
-            run.context().cancel(Exceptions.cancelled(opened.plan().label(), ": its subscription was cancelled"));
+            run.context().stopEarly(cause);
         }
         gate.wake();
     }
@@ -151,7 +154,7 @@ public final class PipelineSubscription implements Flow.Subscription {
 
     private @Nullable Object serve() throws Exception {
         ThreadContext ofRun = Objects.requireNonNull(CurrentContext.binding());
-        CancellableContext context = Context.current().withCancel();
+        var context = new CancellableContextNode(CurrentContext.node());
         context.run(() -> {
             pipelineContext = context;
             Throwable thrown = null;
