@@ -19,6 +19,16 @@ final class Attempt {
         private static final long serialVersionUID = 1;
     }
 
+    /** Stands for the exception of a task that {@code withOrderPer} skips because of {@code failure}. */
+    static final class Skipped extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        Skipped(Throwable failure) {
+            super(failure);
+        }
+    }
+
     private final Call call;
     private final int task;
     private final int round;
@@ -52,7 +62,9 @@ final class Attempt {
     /** Returns whether Braid may have thrown {@code thrown} where this attempt threw {@code recorded}. */
     static boolean standsFor(@Nullable Throwable recorded, Throwable thrown) {
         boolean reportsCancellation = thrown instanceof CancelledException || thrown instanceof DeadlineExceededException;
-        return thrown == recorded || (recorded instanceof Late && reportsCancellation);
+        return thrown == recorded
+                || (recorded instanceof Late && reportsCancellation)
+                || (recorded instanceof Skipped && ResultChecks.matches(recorded, thrown));
     }
 
     int task() {

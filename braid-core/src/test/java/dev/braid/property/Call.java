@@ -176,9 +176,9 @@ final class Call {
         return deadline;
     }
 
-    /** Returns whether the trace shows the order in which tasks completed. That is the case unless the tasks are hedged. */
+    /** Returns whether the trace shows the order in which the run learned of completions. */
     boolean isOrderObservable() {
-        return !run.policy().attemptPolicy().isHedged();
+        return !run.policy().attemptPolicy().isHedged() && !sourceChecks.hasFailedElsewhere();
     }
 
     /** Returns whether tasks may make several attempts, or wait before an attempt. */
@@ -262,7 +262,6 @@ final class Call {
         TaskState state = tasks.get(task);
         require(!state.started, "a task starts once", task);
         sourceChecks.requireMayBegin(task);
-        keyChecks.requireNoEarlierFailure(task);
         // A task whose result is in the collector no longer counts toward the limit, but the observer learns only afterwards that the task
         // has finished.
         long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayHaveFinished).count() : 0);
@@ -281,9 +280,34 @@ final class Call {
         startedTasks++;
         runningTasks++;
         trace.add("starts", this, task);
-        if (hasAttemptPolicy()) {
+        if (hasAttemptPolicy() && !state.skipped) {
             state.attempts = new TaskAttempts(this, shared, task);
         }
+    }
+
+    /** Records a task that fails as soon as it starts, because its key has had {@code failure}. */
+    void taskIsSkipped(int task, Throwable failure) {
+        tasks.get(task).skipped = true;
+        taskStarts(task);
+        taskEnds(new Completion(task, null, new Attempt.Skipped(failure), false, trace.add("is skipped", this, task), host.time()));
+    }
+
+    void skipEnds(int task, Outcome<?> outcome) {
+        tasks.get(task).failedBySkip = outcome instanceof Outcome.Failure;
+    }
+
+    boolean isSkipped(int task) {
+        return tasks.get(task).skipped;
+    }
+
+    boolean hasFailedBySkip(int task) {
+        return tasks.get(task).failedBySkip;
+    }
+
+    /** Returns whether this call or an enclosing one can cancel this call's tasks and still succeed. */
+    boolean mayStopEarly() {
+        return run.form().isQuorum() || run.form() == Tree.Form.STREAM || run.form() == Tree.Form.SCOPE
+                || (parent != null && (parent.run.policy().attemptPolicy().isHedged() || parent.mayStopEarly()));
     }
 
     /** Checks that the run has not been stopped, and so is still allowed to claim a task or start another attempt. */
@@ -301,6 +325,7 @@ final class Call {
     Attempt attemptStarts(int task) {
         require(!Thread.currentThread().isInterrupted() || Context.current().isCancelled(),
                 "P5 no task finds an interrupt that was meant for another", task);
+        keyChecks.functionCalled(task);
         Attempt attempt;
         if (hasAttemptPolicy()) {
             attempt = attempts(task).startAttempt();

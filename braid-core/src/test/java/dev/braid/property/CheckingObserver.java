@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,10 @@ final class CheckingObserver implements Observer {
     @Override
     public void taskStarted(Task task) {
         call.require(started.add(task.index()), "a start is reported once", task.index());
-        if (call.hasAttemptPolicy()) {
+        Optional<Throwable> failure = call.keyChecks().earlierFailure((int) task.index());
+        if (failure.isPresent()) {
+            call.taskIsSkipped((int) task.index(), failure.get());
+        } else if (call.hasAttemptPolicy()) {
             call.taskStarts((int) task.index());
         }
         maybeThrow();
@@ -79,7 +83,9 @@ final class CheckingObserver implements Observer {
     @Override
     public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
         call.require(ended.add(task.index()), "an end is reported once", task.index());
-        if (call.hasAttemptPolicy()) {
+        if (call.isSkipped((int) task.index())) {
+            call.skipEnds((int) task.index(), outcome);
+        } else if (call.hasAttemptPolicy()) {
             call.taskEnds((int) task.index(), outcome);
         }
         Completion end = call.completions().all().stream()

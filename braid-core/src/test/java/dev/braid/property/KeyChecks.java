@@ -1,5 +1,7 @@
 package dev.braid.property;
 
+import dev.braid.property.Completions.Completion;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Checks that a call honors its per-key limit and invokes the key function correctly. */
@@ -48,7 +50,7 @@ final class KeyChecks {
     /** Returns whether the per-key limit allows another task with the same key as {@code task}. */
     boolean hasFreeSlot(int task) {
         return bounds.keys() == 0
-                || tasksWithKeyOf(task).filter(other -> call.hasStarted(other) && !call.hasEnded(other)).count() < bounds.perKey();
+                || tasksWithKeyOf(task).filter(other -> call.hasStarted(other) && !call.hasEnded(other)).count() < bounds.slotsPerKey();
     }
 
     /** Returns whether all earlier tasks with the same key as {@code task} have started. */
@@ -56,13 +58,28 @@ final class KeyChecks {
         return bounds.keys() == 0 || tasksWithKeyOf(task).allMatch(other -> other >= task || call.hasStarted(other));
     }
 
-    /** Checks that {@code task} does not follow a task with the same key whose failure has stopped the run. */
-    void requireNoEarlierFailure(int task) {
-        boolean isPredictable = !call.run().form().isQuorum() && call.isOrderObservable() && !call.completions().isToleranceUnknown();
-        if (bounds.keys() != 0 && bounds.perKey() == 1 && isPredictable) {
-            call.completions().decidingFailure().filter(first -> first.task() >= 0 && call.isBeforeCancel(first)).ifPresent(first ->
-                    call.require(bounds.keyOf(first.task()) != bounds.keyOf(task), "P3 no task runs after its key has failed", task));
-        }
+    /** Returns whether the call keeps the elements that it has pulled from the function once it is stopping. */
+    boolean withholdsElements() {
+        return bounds.isOrdered() || (bounds.keys() != 0 && !call.mayStopEarly());
+    }
+
+    /** Checks that under {@code withOrderPer}, the function receives a prefix of each key's elements, of which only the last fails. */
+    void functionCalled(int task) {
+        boolean isInOrder = !bounds.isOrdered() || tasksWithKeyOf(task).filter(other -> other < task).allMatch(this::hasSucceeded);
+        call.require(isInOrder, "an element reaches the function only if all earlier elements with its key have succeeded", task);
+    }
+
+    private boolean hasSucceeded(int task) {
+        return call.completions().all().stream().anyMatch(end -> end.task() == task && end.thrown() == null);
+    }
+
+    /** Returns the failure because of which {@code task} must be skipped if it starts. */
+    Optional<Throwable> earlierFailure(int task) {
+        boolean applies = bounds.isOrdered() && call.run().form() != Tree.Form.CALL;
+        return call.completions().all().stream()
+                .filter(end -> applies && end.isFailure() && bounds.keyOf(end.task()) == bounds.keyOf(task))
+                .findFirst()
+                .map(Completion::thrown);
     }
 
     private IntStream tasksWithKeyOf(int task) {

@@ -45,7 +45,9 @@ final class PolicyFactory {
 
     private static FanOut withBounds(FanOut fanOut, Tree.Bounds bounds, Call call, VirtualTimeHost host) {
         FanOut bounded = bounds.drains() ? fanOut.drainingOnFailure() : fanOut;
-        if (bounds.keys() != 0) {
+        if (bounds.isOrdered()) {
+            bounded = bounded.withOrderPer((Integer task) -> key(call, task, host));
+        } else if (bounds.keys() != 0) {
             bounded = bounded.withLimitPer((Integer task) -> key(call, task, host), bounds.perKey());
         }
         if (bounds.percent() >= 0) {

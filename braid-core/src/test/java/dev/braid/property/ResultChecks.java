@@ -4,6 +4,7 @@ import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
+import dev.braid.TaskSkippedException;
 import dev.braid.TaskTimeoutException;
 import dev.braid.property.Completions.Completion;
 import dev.braid.property.Tree.Form;
@@ -111,14 +112,14 @@ final class ResultChecks {
     }
 
     private static void checkOutcomes(Call call, List<?> outcomes, boolean partial) {
-        // Partial outcomes for an iterator cover only the elements that it produced before the deadline.
+        // Partial outcomes for an iterator cover the elements that it has produced, and one more may stand for the rest.
         boolean all = !partial || call.run().source().kind() == Tree.Source.Kind.COLLECTION;
         int tasks = call.run().tasks().size();
-        boolean isDrained = call.drain().isPossible(); // one more outcome may stand for the unread input
+        boolean isDrained = call.drain().isPossible();
         int size = outcomes.size();
-        boolean fits = all ? size == tasks : size <= tasks + (isDrained ? 1 : 0) && size >= call.startedTasks();
-        call.require(size == tasks || call.isPartial() || outcomes.stream().anyMatch(Outcome.Cancelled.class::isInstance),
-                "P3 the outcomes of a drained call do not look complete", outcomes);
+        boolean fits = all ? size == tasks : size <= tasks + 1 && size >= call.startedTasks();
+        call.require(size == tasks || (size > 0 && outcomes.getLast() instanceof Outcome.Cancelled),
+                "P3 the outcomes of a partial call do not look complete", outcomes);
         call.require(fits, "outcomes returns one outcome for each task", outcomes.size());
         for (int task = 0; task < outcomes.size(); task++) {
             Outcome<?> outcome = (Outcome<?>) outcomes.get(task);
@@ -137,7 +138,7 @@ final class ResultChecks {
             return outcome instanceof Outcome.Cancelled<?>(_, var thrown, int attempts) && thrown.isEmpty() && attempts == 0;
         }
         Completion end = ended.get();
-        if (outcome.attempts() != (call.hasAttemptPolicy() ? call.attempts(task).reportedAttempts() : 1)) {
+        if (outcome.attempts() != (call.hasAttemptPolicy() && !call.isSkipped(task) ? call.attempts(task).reportedAttempts() : 1)) {
             return false;
         }
         return switch (outcome) {
@@ -231,6 +232,9 @@ final class ResultChecks {
     static boolean matches(Throwable thrown, Throwable failure) {
         if (thrown instanceof Attempt.Late) {
             return failure instanceof TaskTimeoutException timeout && String.valueOf(timeout.getMessage()).contains("keepingLateResults");
+        }
+        if (thrown instanceof Attempt.Skipped) {
+            return failure instanceof TaskSkippedException && matches(thrown.getCause(), failure.getCause());
         }
         boolean wrapped = failure instanceof FanOutException wrapper && wrapper.getCause() == thrown;
         // If a task throws after its timeout, the exception is added to the TaskTimeoutException as a suppressed exception, unless that

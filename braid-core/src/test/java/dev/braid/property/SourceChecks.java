@@ -14,6 +14,9 @@ final class SourceChecks {
     /** The number of tasks that the source has produced. */
     private int pulled;
 
+    /** Whether the source has thrown on a thread that was reading for a worker, so that the run learns of it only later. */
+    private boolean hasFailedElsewhere;
+
     SourceChecks(Call call) {
         this.call = call;
     }
@@ -46,10 +49,10 @@ final class SourceChecks {
 
     /**
      * Checks that {@code task} is allowed to start. A task that was already pulled from the source may start at any time until the call
-     * returns. Any other task may start only if the run has not been stopped.
+     * returns, unless a per-key limit withholds it. Any other task may start only if the run has not been stopped.
      */
     void requireMayBegin(int task) {
-        if (task < pulled) {
+        if (task < pulled && (hasFailedElsewhere || !call.keyChecks().withholdsElements())) {
             call.require(!call.hasReturned(), "P1 nothing starts after the return", task);
         } else {
             call.requireOpen(task);
@@ -59,6 +62,7 @@ final class SourceChecks {
     /** Records that the source has thrown. */
     void pullFailed(Throwable thrown) {
         busy = false;
+        hasFailedElsewhere = call.run().policy().threadPerTask();
         call.sourceThrows(thrown);
     }
 
@@ -66,11 +70,17 @@ final class SourceChecks {
     void requireNothingLost(Throwable thrown) {
         List<Object> unstarted = FanOut.unstarted(thrown);
         for (int task = 0; task < pulled; task++) {
-            boolean wasCalled = call.hasStarted(task) && (!call.hasAttemptPolicy() || call.attempts(task).hasBegun());
+            boolean wasCalled = call.isSkipped(task)
+                    ? call.hasFailedBySkip(task)
+                    : call.hasStarted(task) && (!call.hasAttemptPolicy() || call.attempts(task).hasBegun());
             // The elements of nested calls are in the exception too, and have the same values.
             call.require(wasCalled ? call.hasChildren() || !unstarted.contains(task) : unstarted.contains(task),
                     "P3 an element that was pulled either reaches the function or is returned as unstarted", task, unstarted);
         }
+    }
+
+    boolean hasFailedElsewhere() {
+        return hasFailedElsewhere;
     }
 
     boolean isBusy() {

@@ -11,6 +11,11 @@ final class TaskState {
     boolean sawCancel;
     long startedAt;
 
+    /** Whether {@code withOrderPer} has skipped the task, and whether that skip was reported as a failure rather than a cancellation. */
+    boolean skipped;
+
+    boolean failedBySkip;
+
     /** Null unless the task has started and its call has an attempt policy. */
     @Nullable TaskAttempts attempts;
 

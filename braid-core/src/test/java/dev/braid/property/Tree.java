@@ -137,8 +137,10 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return with(observerKind, other, bounds, attemptPolicy);
         }
 
+        /** Under {@code withOrderPer}, the copy also gets an observer, because only an observer sees a skipped task. */
         Policy withBounds(Bounds other) {
-            return with(observerKind, batchSize, other, attemptPolicy);
+            boolean needsObserver = observerKind == ObserverKind.NONE && other.isOrdered();
+            return with(needsObserver ? ObserverKind.CHECKS : observerKind, batchSize, other, attemptPolicy);
         }
 
         /**
@@ -195,7 +197,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
      * The per-key limit and the failure tolerance of a run.
      *
      * @param keys the number of different keys; 0 for no limit per key
-     * @param perKey how many tasks with the same key may run at once
+     * @param perKey how many tasks with the same key may run at once; 0 for {@code withOrderPer}
      * @param toleratedFailures how many tasks may fail; negative for the form's default
      * @param percent the percentage of tasks that may fail, which replaces {@code toleratedFailures}; negative if not set
      * @param partial whether {@code outcomes} returns partial results at the deadline
@@ -205,13 +207,21 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
 
         static final Bounds NONE = new Bounds(0, 1, -1, -1, false, false);
 
+        boolean isOrdered() {
+            return keys != 0 && perKey == 0;
+        }
+
+        int slotsPerKey() {
+            return Math.max(1, perKey);
+        }
+
         int keyOf(int task) {
             return task % keys;
         }
 
         @Override
         public String toString() {
-            return (keys == 0 ? "" : ", " + perKey + " for each of " + keys + " keys")
+            return (keys == 0 ? "" : ", " + (isOrdered() ? "in order" : perKey) + " for each of " + keys + " keys")
                     + (percent < 0 ? "" : ", tolerating " + percent + " %")
                     + (toleratedFailures < 0 || percent >= 0 ? "" : ", tolerating " + toleratedFailures)
                     + (partial ? ", partial on deadline" : "")

@@ -156,8 +156,8 @@ final class TreeGenerator {
 
     private static Arbitrary<Bounds> bounds() {
         return Combinators.combine(
-                        mostlyZero(15, 1, 2, 3),
-                        Arbitraries.integers().between(1, 2),
+                        mostlyZero(9, 1, 2, 3),
+                        Arbitraries.integers().between(0, 2),
                         mostlyZero(20, 1, 2, 3, 4).map(plusOne -> plusOne - 1),
                         Arbitraries.frequency(Tuple.of(10, -1), Tuple.of(1, 0), Tuple.of(1, 40), Tuple.of(1, 100)),
                         rarely(),

@@ -29,8 +29,8 @@
  * <li>P2: The call throws the first failure, or the caller's interrupt with that failure attached. Suppressed exceptions are distinct and
  *     bounded in number. A scope neither loses a failure nor throws it twice.
  * <li>P3: No task, fork or attempt starts after the first failure, a deadline or a completed {@code cancel()}, except for elements already
- *     taken from an iterator. Such an element reaches the function or the call's exception, and never runs after its key has failed.
- *     The same holds after a drain, which interrupts no task and stops none of its nested calls.
+ *     taken from an iterator. Such an element reaches the function or the call's exception, and a per-key limit withholds it unless a call
+ *     may stop early. The same holds after a drain, which interrupts no task and stops none of its nested calls.
  * <li>P4: Every call returns. Whenever no thread is runnable, each waiting call has a task in progress.
  * <li>P5: Interrupts reach only cancelled tasks, never the next task or the caller. An interrupt deferred by a shield arrives when the
  *     shield exits. A stuck task is reported once.
@@ -41,6 +41,8 @@
  *     budget hold across all runs.
  * <li>P9: Tasks see the earliest enclosing deadline, and waits time out at that deadline and no earlier.
  * <li>P10: Every task that can run does run.
+ * <li>Under {@code withOrderPer}, the elements of a key that reach the function are a prefix of its input, and only the last can fail. The
+ *     others are skipped with that failure as the cause, unless the run has stopped.
  * </ul>
  *
  * <p>Two things cannot be observed from outside: the order in which hedged tasks fail, and how many failures a fractional tolerance allows
