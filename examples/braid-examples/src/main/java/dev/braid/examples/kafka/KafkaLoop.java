@@ -75,11 +75,11 @@ public final class KafkaLoop {
                     return;
                 }
             }
-            FanOut perKey = FanOut.limit(8).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
+            FanOut perKey = FanOut.limit(8).withOrderPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
                 case null -> new Object(); // records without a key have no order, so each gets a key of its own
                 case byte[] bytes -> ByteBuffer.wrap(bytes);
                 case Object key -> key;
-            }, 1).withTaskNames((ConsumerRecord<K, V> r) -> "%.60s-%s@%s".formatted(r.topic(), r.partition(), r.offset()));
+            }).withTaskNames((ConsumerRecord<K, V> r) -> "%.60s-%s@%s".formatted(r.topic(), r.partition(), r.offset()));
             while (!stopping.getAsBoolean()) {
                 List<ConsumerRecord<K, V>> records = new ArrayList<>();
                 consumer.poll(Duration.ofSeconds(1)).forEach(records::add);

@@ -18,12 +18,13 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the manual's table of the forms that run a key's later tasks after a failure. */
+/** Tests what the manual says about a key's later tasks after a failure. */
 class OrderPerKeyTest {
 
     private static final List<Integer> EVENTS = List.of(0, 1, 2, 3);
     private static final FanOut POLICY = FanOut.limit(4);
     private static final FanOut PER_KEY = POLICY.withLimitPer(_ -> "account", 1);
+    private static final FanOut IN_ORDER = POLICY.withOrderPer(_ -> "account");
 
     interface Form {
         Object run(TaskFunction<Integer, Integer, RuntimeException> apply) throws InterruptedException;
@@ -32,6 +33,8 @@ class OrderPerKeyTest {
     static List<Named<Form>> stopping() {
         return List.of(
                 named("a plain loop", apply -> EVENTS.stream().map(event -> Context.callUnchecked(() -> apply.apply(event))).toList()),
+                named("outcomes in order", apply -> IN_ORDER.outcomes(EVENTS, apply)),
+                named("dropFailed in order", apply -> Pipeline.from(EVENTS).parallelUnordered(IN_ORDER, apply).dropFailed(_ -> {}).count()),
                 named("map over a list", apply -> PER_KEY.map(EVENTS, apply)),
                 named("map over an iterator", apply -> PER_KEY.map(EVENTS.iterator(), apply)),
                 named("map over a stream", apply -> PER_KEY.map(EVENTS.stream(), apply)),
