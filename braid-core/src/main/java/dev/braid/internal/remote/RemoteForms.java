@@ -41,8 +41,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     public RemoteForms {
         if (Policy.planOf(policy).elements().hasOrderPerKey()) {
             throw new IllegalStateException("FanOut.on: the policy has withOrderPer, which a cluster cannot guarantee, because a lost"
-                    + " member's task can finish after its successors; run the tasks locally, or use withLimitPer(key, 1) if they can"
-                    + " detect that");
+                    + " member's task can finish after its successors; run the tasks locally, or use withLimitPer(key, 1) if the"
+                    + " order need not survive the loss of a member");
         }
     }
 
