@@ -283,8 +283,9 @@ final class CheckedRun {
     }
 
     private void checkOutcomes(List<?> outcomes, boolean partial) {
-        boolean onlyClaimed = partial && shape.input() != Shape.Input.COLLECTION; // unread input elements have no outcomes
-        require(onlyClaimed ? outcomes.size() <= shape.tasks() : outcomes.size() == shape.tasks(), "P6 wrong number of outcomes");
+        boolean mayStandForRest = partial && shape.input() != Shape.Input.COLLECTION
+                && !outcomes.isEmpty() && outcomes.getLast() instanceof Outcome.Cancelled; // one outcome stands for all unread input
+        require(mayStandForRest ? outcomes.size() <= shape.tasks() + 1 : outcomes.size() == shape.tasks(), "P6 wrong number of outcomes");
         int failed = 0;
         for (int i = 0; i < outcomes.size(); i++) {
             Outcome<?> outcome = (Outcome<?>) outcomes.get(i);
