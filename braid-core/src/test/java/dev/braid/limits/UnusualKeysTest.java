@@ -58,6 +58,7 @@ class UnusualKeysTest {
 
     static final List<Named<UnaryOperator<Pipeline<byte[]>>>> KEYED_STAGES = List.of(
             named("groupBy", keys -> keys.groupBy(key -> key, 4, (_, group) -> group)),
+            named("groupByEvicting", keys -> keys.groupByEvicting(key -> key, 4, (_, group) -> group)),
             named("distinct", Pipeline::distinct),
             named("distinct by key", keys -> keys.distinct(key -> key)),
             named("distinctWithin", keys -> keys.distinctWithin(2)),

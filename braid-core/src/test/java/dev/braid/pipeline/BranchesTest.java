@@ -183,7 +183,7 @@ class BranchesTest {
     @Test
     void P8_the_least_recently_used_group_is_closed_when_the_group_limit_is_reached() {
         Simulation.inManySchedules(_ -> assertThat(Pipeline.of("a1", "b1", "a2", "c1", "a3", "b2")
-                        .groupBy(s -> s.charAt(0), 2, (_, group) -> group.collecting(Collectors.toList()))
+                        .groupByEvicting(s -> s.charAt(0), 2, (_, group) -> group.collecting(Collectors.toList()))
                         .toList())
                 .as("c1 must evict group b, and b2 group c, because group a was used more recently")
                 .containsExactlyInAnyOrder(List.of("a1", "a2", "a3"), List.of("b1"), List.of("c1"), List.of("b2")));
@@ -196,7 +196,7 @@ class BranchesTest {
             var max = new AtomicInteger();
 
             upTo(60).peek(_ -> Simulation.sleep(1)) // lets each group start before the next element arrives
-                    .groupBy(i -> i % 20, 3, (_, group) -> Pipeline.using(
+                    .groupByEvicting(i -> i % 20, 3, (_, group) -> Pipeline.using(
                             () -> max.accumulateAndGet(open.incrementAndGet(), Math::max), _ -> group, _ -> open.decrementAndGet()))
                     .count();
 

@@ -86,7 +86,7 @@ class DeadlockDetectionTest {
                 all -> all.sample(ofSeconds(1)),
                 all -> all.debounce(ofSeconds(1)),
                 all -> all.balance(2, each -> each),
-                all -> all.groupBy(x -> x % 3, 2, (_, each) -> each),
+                all -> all.groupByEvicting(x -> x % 3, 2, (_, each) -> each),
                 all -> all.broadcast(x -> x, x -> x),
                 all -> all.throttle(1, ofSeconds(1)).parallel(FanOut.limit(2), x -> x).merge(Pipeline.of(1)));
     }

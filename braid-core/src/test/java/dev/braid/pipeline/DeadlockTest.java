@@ -67,11 +67,11 @@ class DeadlockTest {
                         zipped(branch -> branch.balance(3, one -> one), DeadlockTest::lagging),
                         "broadcast → balance 3 (branch 0) is full with 256 elements"),
                 Arguments.of(
-                        "groupBy at its bound",
+                        "groupByEvicting at its bound",
                         zipped(
-                                branch -> branch.groupBy(x -> x, 1, (_, group) -> group.flatMapAll(x -> Collections.nCopies(500, x))),
+                                branch -> branch.groupByEvicting(x -> x, 1, (_, all) -> all.flatMapAll(x -> Collections.nCopies(500, x))),
                                 DeadlockTest::lagging),
-                        "broadcast → groupBy (branch 0) is full with 256 elements"),
+                        "broadcast → groupByEvicting (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "one after the other",
                         Pipeline.range(0, LATE).broadcast(2, branches -> branches.get(0).concat(branches.get(1))),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Unread results apply backpressure to the source of {@code groupBy}, even if the group that produced them has been evicted. */
+/** Unread results apply backpressure to the source of {@code groupByEvicting}, even if their group has been evicted. */
 class FinishedGroupsTest {
 
     @ParameterizedTest
@@ -23,7 +23,7 @@ class FinishedGroupsTest {
 
             long stored = Pipeline.range(0, 120)
                     .peek(_ -> peak.accumulateAndGet(unread.incrementAndGet(), Math::max))
-                    .<Long, Long>groupBy(n -> n / groupSize, 2, (_, group) -> group)
+                    .<Long, Long>groupByEvicting(n -> n / groupSize, 2, (_, group) -> group)
                     .buffer(4)
                     .peek(_ -> {
                         sleep(1);
@@ -40,7 +40,7 @@ class FinishedGroupsTest {
     void groups_without_results_do_not_block_later_groups() {
         inFewSchedules(_ -> assertThat(Pipeline.range(0, 40)
                         .peek(_ -> sleep(1))
-                        .<Long, Long>groupBy(n -> n, 1, (_, group) -> group.filter(n -> n % 10 == 0))
+                        .<Long, Long>groupByEvicting(n -> n, 1, (_, group) -> group.filter(n -> n % 10 == 0))
                         .buffer(1)
                         .toList())
                 .containsExactly(0L, 10L, 20L, 30L));
@@ -49,7 +49,7 @@ class FinishedGroupsTest {
     @Test
     void waiting_for_a_slow_sink_does_not_trigger_idleTimeout_in_an_open_group() {
         inFewSchedules(_ -> assertThat(Pipeline.range(0, 40)
-                        .<Long, Long>groupBy(n -> n % 2 == 0 ? -1 : n, 3, (_, group) -> group.idleTimeout(ofSeconds(2)))
+                        .<Long, Long>groupByEvicting(n -> n % 2 == 0 ? -1 : n, 3, (_, group) -> group.idleTimeout(ofSeconds(2)))
                         .buffer(1)
                         .peek(_ -> sleep(5))
                         .count())
@@ -60,7 +60,7 @@ class FinishedGroupsTest {
     void the_results_of_finished_groups_pile_up_if_another_branch_has_to_be_read_first() {
         inFewSchedules(_ -> {
             Pipeline<Long> shares = Pipeline.range(0, 700).broadcast(2, branches -> branches.get(0)
-                    .<Long, Long>groupBy(n -> n, 1, (_, group) -> group)
+                    .<Long, Long>groupByEvicting(n -> n, 1, (_, group) -> group)
                     .zip(branches.get(1).collecting(counting()).flatMap(total -> Pipeline.range(0, total)), (order, _) -> order));
 
             assertThat(shares.count()).isEqualTo(700);

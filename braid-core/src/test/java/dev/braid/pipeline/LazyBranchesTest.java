@@ -120,7 +120,7 @@ class LazyBranchesTest {
 
             Throwable thrown = catchThrowable(() -> context.run(() -> upTo(40)
                     .peek(number -> failIf(end == End.INPUT_FAILS && number == 20))
-                    .groupBy(number -> number % 4, 3, (key, group) -> Pipeline.using(() -> writers.open(key), w -> group.peek(w::write)))
+                    .groupByEvicting(n -> n % 4, 3, (key, group) -> Pipeline.using(() -> writers.open(key), w -> group.peek(w::write)))
                     .take(end == End.ENOUGH ? 10 : 1_000)
                     .under(end == End.DEADLINE ? FanOut.unlimited().withTimeout(Duration.ofSeconds(6)) : FanOut.unlimited())
                     .forEach(number -> failIf(end == End.SINK_FAILS && number == 9))));
@@ -186,9 +186,9 @@ class LazyBranchesTest {
     static Stream<Arguments> leavingOneUnread() {
         Pipeline<Integer> other = Pipeline.of(1);
         return Stream.of(
-                stages("group", in -> in.groupBy(i -> i, 1, (_, _) -> withResource(other))),
-                stages("group, with flatMap", in -> in.groupBy(i -> i, 1, (key, _) -> Pipeline.of(key).flatMap(_ -> other))),
-                stages("group, with generate", in -> in.groupBy(i -> i, 1, (key, _) -> Pipeline.generate(to -> to.emit(key)))),
+                stages("group", in -> in.groupByEvicting(i -> i, 1, (_, _) -> withResource(other))),
+                stages("group, with flatMap", in -> in.groupByEvicting(i -> i, 1, (key, _) -> Pipeline.of(key).flatMap(_ -> other))),
+                stages("group, with generate", in -> in.groupByEvicting(i -> i, 1, (key, _) -> Pipeline.generate(to -> to.emit(key)))),
                 stages("broadcast", in -> in.<Integer>broadcast(b -> b, _ -> withResource(other))),
                 stages("partition", in -> in.partition(i -> i < 0, (negative, _) -> withResource(negative))),
                 stages("balance", in -> in.balance(2, _ -> withResource(withResource(other)))));
@@ -209,7 +209,7 @@ class LazyBranchesTest {
             assertThatThrownBy(() -> upTo(700).<Integer>broadcast(b -> b.merge(withResource(b))).count())
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("already has a reader; use it once");
-            assertThatThrownBy(() -> upTo(700).groupBy(i -> i, 1, (_, group) -> Pipeline.of(1, 2).flatMap(_ -> group)).count())
+            assertThatThrownBy(() -> upTo(700).groupByEvicting(i -> i, 1, (_, group) -> Pipeline.of(1, 2).flatMap(_ -> group)).count())
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("already has a reader; use it once");
         });

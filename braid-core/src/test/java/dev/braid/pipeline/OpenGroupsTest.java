@@ -13,13 +13,13 @@ class OpenGroupsTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 2", "2, 4", "3, 2"})
-    void P8_groupBy_still_enforces_its_limit_after_its_function_has_thrown(int limit, int validEvery) {
+    void P8_groupByEvicting_still_enforces_its_limit_after_its_function_has_thrown(int limit, int validEvery) {
         inManySchedules(_ -> {
             var open = new AtomicInteger();
             var peak = new AtomicInteger();
 
             long written = Pipeline.range(0, 40)
-                    .<Long, Long>groupBy(n -> n, limit, (key, group) -> {
+                    .<Long, Long>groupByEvicting(n -> n, limit, (key, group) -> {
                         if (key % validEvery != 0) {
                             throw new IllegalArgumentException("not a file name");
                         }

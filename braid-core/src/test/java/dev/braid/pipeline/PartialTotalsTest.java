@@ -71,7 +71,7 @@ class PartialTotalsTest {
             List<Long> emitted = new ArrayList<>();
 
             assertThatThrownBy(() -> amounts("1", "2", "30", "oops")
-                            .groupBy(n -> n / 10, 1, (_, group) -> total(group.peek(_ -> sleep(1))))
+                            .groupByEvicting(n -> n / 10, 1, (_, group) -> total(group.peek(_ -> sleep(1))))
                             .forEach(emitted::add))
                     .isInstanceOf(NumberFormatException.class);
             assertThatThrownBy(() -> inOneGroup(amounts("4", "oops"), group -> group.flatMap(n -> total(Pipeline.of(n, n))))

@@ -21,7 +21,7 @@ class ReopenedGroupTest {
             Simulation.withSchedule(seed, _ -> {
                 Set<Integer> open = new HashSet<>();
                 long count = Pipeline.from(keys)
-                        .groupBy(key -> key, 2, (key, group) -> Pipeline.using(
+                        .groupByEvicting(key -> key, 2, (key, group) -> Pipeline.using(
                                 () -> {
                                     assertThat(open.add(key)).as("only one group with key %s may be open at a time", key).isTrue();
                                     return (AutoCloseable) () -> {

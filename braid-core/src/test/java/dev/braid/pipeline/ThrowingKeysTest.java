@@ -77,8 +77,8 @@ class ThrowingKeysTest {
 
     static Stream<Arguments> keyed() {
         return Stream.of(
-                keyed("groupBy", calls -> in().groupBy(calls::key, 2, (_, group) -> group.map(i -> i))),
-                keyed("groupBy with room for all", calls -> in().groupBy(calls::key, 9, (_, group) -> group.map(i -> i))),
+                keyed("groupByEvicting", calls -> in().groupByEvicting(calls::key, 2, (_, group) -> group.map(i -> i))),
+                keyed("groupBy", calls -> in().groupBy(calls::key, 9, (_, group) -> group.map(i -> i))),
                 keyed("distinct", calls -> in().distinct(calls::key)),
                 keyed("parallelPer", calls -> in().parallelPer(calls::key, POLICY, i -> i)),
                 keyed("withLimitPer", calls -> in().parallel(POLICY.withLimitPer((Integer i) -> calls.key(i), 1), i -> i)));

@@ -96,7 +96,7 @@ class IdleWorkersTest {
                 assertThat(threads).filteredOn(Thread::isAlive).hasSizeLessThanOrEqualTo(10);
             });
 
-            long count = bursts.groupBy(element -> element / 4, 10, (_, group) -> group.map(_ -> 1).parallel(FOUR, seconds -> {
+            long count = bursts.groupByEvicting(element -> element / 4, 10, (_, group) -> group.map(_ -> 1).parallel(FOUR, seconds -> {
                 threads.add(Thread.currentThread());
                 sleep(seconds);
                 return seconds;

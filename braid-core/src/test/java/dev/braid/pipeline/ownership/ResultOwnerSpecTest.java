@@ -262,8 +262,8 @@ class ResultOwnerSpecTest {
             case BOTH_IN_USING -> Pipeline.using(StringWriter::new, _ -> both.pipeline());
             case BOTH_IN_A_GROUP -> Pipeline.<Object>of(1, 2).groupBy(key -> key, 2, (_, group) -> group.drop(1).concat(both.pipeline()));
             case PRODUCER_IN_FLAT_MAP -> onPart.apply(Pipeline.of(1, 2).flatMap(_ -> results));
-            case STAGES_IN_A_GROUP -> results.groupBy(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
-            case STAGES_IN_USING_IN_A_GROUP -> results.groupBy(
+            case STAGES_IN_A_GROUP -> results.groupByEvicting(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
+            case STAGES_IN_USING_IN_A_GROUP -> results.groupByEvicting(
                     _ -> ledger.nextCall() % 3, 1, (_, group) -> Pipeline.using(StringWriter::new, _ -> onPart.apply(group)));
             case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart, producer::dropAll);
             case BOTH_BEFORE_MORE_WORK -> Pipeline.of(1)

@@ -137,7 +137,7 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
                 of("broadcast into zip", (_, in) -> in.broadcast(2, both -> both.get(0).zip(both.get(1), (left, _) -> left))),
                 of("balance", (_, in) -> in.balance(2, branch -> branch.batch(2).take(2))),
                 of("partition", (line, in) -> in.partition(_ -> line.sometimes(), (some, others) -> some.merge(others.take(1)))),
-                of("groupBy that evicts", (line, in) -> in.groupBy(_ -> line.ledger().nextCall() % 3, 2, (_, group) -> group)),
+                of("groupByEvicting", (line, in) -> in.groupByEvicting(_ -> line.ledger().nextCall() % 3, 2, (_, group) -> group)),
                 of("groupBy that stops early", (line, in) -> in.groupBy(_ -> line.sometimes(), 2, (_, group) -> group.take(1))));
     }
 
@@ -164,8 +164,8 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
                 in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
         all.add(of("distinct whose key throws, to recover", (line, in) ->
                 line.skipping(in, rows -> rows.distinct(_ -> key(line))).recover(_ -> USED)));
-        all.add(of("groupBy whose key throws, dropped", (line, in) ->
-                in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
+        all.add(of("groupByEvicting whose key throws, dropped", (line, in) ->
+                in.groupByEvicting(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
         return all;
     }
 

@@ -134,7 +134,7 @@ record Graph(Source source, List<Stage> stages) {
         record UniformBranches(boolean balance, int n, Fn fn, List<Stage> branch) implements Stage {
             @Override
             public String toString() {
-                return (balance ? "balance" : "groupBy " + fn) + " " + n + " " + branch;
+                return (balance ? "balance" : "groupByEvicting " + fn) + " " + n + " " + branch;
             }
         }
     }

@@ -181,7 +181,7 @@ final class PipelineBuilder {
             }
             case Stage.UniformBranches(boolean balance, int n, Fn fn, List<Stage> branch) -> balance
                     ? in.balance(n, start -> branch(start, branch))
-                    : in.groupBy(element -> fn.bucketOf(callAndGetValue(fn, element), 4), n, (_, start) -> branch(start, branch));
+                    : in.groupByEvicting(element -> fn.bucketOf(callAndGetValue(fn, element), 4), n, (_, start) -> branch(start, branch));
         };
     }
 

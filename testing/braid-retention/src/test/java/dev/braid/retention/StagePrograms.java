@@ -23,7 +23,7 @@ import java.util.stream.Gatherers;
 
 /**
  * Programs that run each stage in three ways: on plain elements, on a mix of failures and results with a discard handler, and inside
- * {@code groupBy} groups that get evicted.
+ * {@code groupByEvicting} groups that get evicted.
  */
 final class StagePrograms {
 
@@ -66,9 +66,9 @@ final class StagePrograms {
         drain(shape.apply.apply(input.apply(feed.pipeline()), input.apply(feed.pipeline())));
     }
 
-    /** Runs the stage inside {@code groupBy}, so that it is opened and closed once for every eight elements. */
+    /** Runs the stage inside {@code groupByEvicting}, so that it is opened and closed once for every eight elements. */
     private static void runNested(Shape shape, Feed feed) throws InterruptedException {
-        drain(feed.pipeline().groupBy(number -> number / 8, 2, (key, group) ->
+        drain(feed.pipeline().groupByEvicting(number -> number / 8, 2, (key, group) ->
                 shape.apply.apply(withFailuresAndHandler(group), Pipeline.of(key, key))));
     }
 
@@ -146,9 +146,10 @@ final class StagePrograms {
                 stage("balance", in -> in.balance(3, branch -> branch)),
                 stage("partition", in -> in.partition(element -> element.hashCode() % 3 == 0, (some, others) -> some.merge(others))),
                 stage("groupBy few keys", in -> in.groupBy(element -> element.hashCode() % 2, 2, (_, group) -> group.take(100))),
-                stage("groupBy ever-new keys", in -> in.groupBy(element -> element.hashCode() / 2, 4, (_, group) ->
+                stage("groupByEvicting ever-new keys", in -> in.groupByEvicting(element -> element.hashCode() / 2, 4, (_, group) ->
                         Pipeline.using(() -> () -> {}, _ -> group))),
-                stage("groupBy keys that return", in -> in.groupBy(element -> element.hashCode() % 50, 4, (_, group) -> group.distinct())));
+                stage("groupByEvicting keys that return", in ->
+                        in.groupByEvicting(element -> element.hashCode() % 50, 4, (_, group) -> group.distinct())));
     }
 
     private static List<Program> remote() {

@@ -77,7 +77,7 @@ public final class Segment {
 
     /**
      * Tells the deadlock detector which segment has to start this one. The starting thread clears this field to drop the reference to that
-     * segment. Otherwise, each {@code groupBy} group would retain all the groups that it replaced.
+     * segment. Otherwise, each group of {@code groupByEvicting} would retain all those that it replaced.
      */
     private volatile @Nullable Wait startWait;
 

@@ -32,7 +32,7 @@ public final class SplitLog {
         Set<Path> created = ConcurrentHashMap.newKeySet();
         try {
             return Pipeline.lines(log)
-                    .groupBy(SplitLog::host, OPEN, (host, lines) -> Pipeline.using(
+                    .groupByEvicting(SplitLog::host, OPEN, (host, lines) -> Pipeline.using(
                             () -> openForAppend(directory.get(), host, created),
                             file -> lines.peek(line -> file.append(line).append('\n'))))
                     .count();

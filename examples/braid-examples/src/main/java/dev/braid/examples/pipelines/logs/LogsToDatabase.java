@@ -63,7 +63,7 @@ public final class LogsToDatabase {
         };
         long stored = Pipeline.from(logs)
                 .balance(READERS, files -> files.flatMap(log -> log.lines().map(Hit::of).dropFailed(skipping)))
-                .groupBy(Hit::host, MAX_OPEN_GROUPS, (_, hits) -> hits.batch(BATCH))
+                .groupByEvicting(Hit::host, MAX_OPEN_GROUPS, (_, hits) -> hits.batch(BATCH))
                 .parallel(storing, table::upsert)
                 .fold(0L, Long::sum);
         storing.run(() -> table.deleteOtherVersions(logs));
