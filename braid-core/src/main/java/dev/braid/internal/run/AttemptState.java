@@ -6,6 +6,7 @@ import dev.braid.internal.context.TaskContext;
 import dev.braid.internal.host.TimeSlice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,9 @@ public final class AttemptState {
 
     /** The task's view of its run's context, or null. Also read by threads that the task has started. */
     @Nullable TaskContext view;
+
+    /** The failures with which the task has closed channels. */
+    List<CloseCause> closeCauses = List.of();
 
     /** The task's {@code LateAttempts}, if late results need discarding. Written by the worker's thread while no attempt is running. */
     @Nullable Object lateAttempts;

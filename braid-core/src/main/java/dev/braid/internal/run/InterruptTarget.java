@@ -6,6 +6,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.ThreadContext;
 import dev.braid.internal.host.InterruptHandler;
 import dev.braid.internal.plan.Interruption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,4 +81,9 @@ public interface InterruptTarget {
 
     /** Returns the cleanup budget of this code, which must have been {@linkplain #isInterrupted() interrupted}. */
     CleanupBudget cleanupBudget();
+
+    /** Returns the failures with which this code or its nested runs have closed channels; see {@link ProducerFailures}. */
+    List<CloseCause> closeCauses();
+
+    void setCloseCauses(List<CloseCause> causes);
 }
