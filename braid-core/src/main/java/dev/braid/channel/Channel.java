@@ -1,6 +1,7 @@
 package dev.braid.channel;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.braid.internal.context.ChannelAccess;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Objects;
@@ -13,29 +14,28 @@ import java.util.concurrent.atomic.AtomicLong;
  * <pre>{@code
  * Channel<Page> pages = Channel.buffered(16);
  * // producer thread
- * try {
+ * pages.closeAfter(() -> {
  *     for (URI url : urls) {
  *         pages.send(fetch(url));
  *     }
- *     pages.close();
- * } catch (Throwable e) {
- *     pages.close(e); // makes the consumer fail too, so that it does not mistake partial results for complete ones
- *     throw e;
- * }
+ * });
  * // consumer thread
  * for (Page page : pages) {
  *     store(page);
  * }
  * }</pre>
  *
- * <p>Call {@link #close()} only after success, because it tells the receivers that they will get every element. An unused channel need not
- * be closed. If the senders and receivers are tasks of one scope, a task that fails should not close the channel, because the failure
- * cancels the other tasks anyway. If it did, their {@link ChannelClosedException} might be recorded first and thrown instead of the
- * original failure.
+ * <p>If the producer fails, {@link #closeAfter} makes the consumer fail too, so that it does not mistake partial results for complete ones.
+ * An unused channel need not be closed. {@link dev.braid.FanOut#closingDiscarded()} closes a discarded channel or sender, although neither
+ * is {@link AutoCloseable}.
  *
  * @param <T> the type of the elements, which are never null
  */
 public final class Channel<T> implements Sender<T>, Receiver<T> {
+
+    static {
+        ChannelAccess.provide(new ProvidedTypes());
+    }
 
     /** The maximum buffer size. Some JVMs may be unable to allocate a larger array. */
     private static final int MAX_CAPACITY = 1 << 30;
@@ -116,30 +116,21 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      * Returns a new reference-counted sender. The channel closes automatically when the last of these senders is closed:
      *
      * <pre>{@code
-     * try {
-     *     CRAWL.scopeRun((Scope<IOException> scope) -> {
-     *         Sender<Page> first = pages.sender(); // keeps the channel open until all tasks have their senders
-     *         for (Site site : sites) {
-     *             Sender<Page> own = pages.sender();
-     *             scope.forkRun(() -> {
-     *                 crawl(site, own);
-     *                 own.close(); // only after success
-     *             });
-     *         }
-     *         first.close();
-     *     });
-     * } catch (Throwable e) {
-     *     pages.close(e); // for receivers outside the scope, which the failure does not cancel
-     *     throw e;
-     * }
+     * // The outer sender keeps the channel open until all tasks have their senders, and fails it if a task never starts.
+     * pages.sender().closeAfter(() -> CRAWL.scopeRun((Scope<IOException> scope) -> {
+     *     for (Site site : sites) {
+     *         Sender<Page> own = pages.sender();
+     *         scope.forkRun(() -> own.closeAfter(() -> crawl(site, own)));
+     *     }
+     * }));
      * }</pre>
      *
      * <p>Use one sender per task. If a sender is closed while another thread is blocked in that sender's {@code send} method, the send
      * continues as long as the channel is open.
      *
-     * <p>The channel stays open until every task has succeeded or the scope has thrown. If the scope can continue without a task, because
-     * it tolerates failures or your code cancels forks, call {@code CRAWL.forEach(sites, site -> crawl(site, pages))} instead, and then
-     * close the channel, {@linkplain #close(Throwable) with the failure} if there is one.
+     * <p>The failure of one sender closes the channel for all. If the scope can continue without a task, because it retries or tolerates
+     * failures or your code cancels forks, share one sender instead:
+     * {@code pages.closeAfter(() -> CRAWL.forEach(sites, site -> crawl(site, pages)))}.
      *
      * @throws ChannelClosedException if the channel is closed
      */

@@ -19,6 +19,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.braid.FanOut;
+import dev.braid.TaskRunnable;
+import dev.braid.internal.context.ChannelAccess;
 import dev.braid.internal.host.CacheLinePadding;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
@@ -211,15 +213,18 @@ class ArchitectureTest {
                 .containsExactly("package-info");
     }
 
+    /** The exception is {@code closeAfter}, whose outcome depends on the context, and which affects what the enclosing run throws. */
     @Test
     void channels_depend_only_on_the_host_and_the_wait_utilities() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.channel")
+                .and()
+                .doNotHaveSimpleName("ClosingBlock")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", NULLNESS, ERROR_PRONE)
                         .or(belongToAnyOf(Cancellation.class, Host.class, Interrupts.class, TimedPark.class))
-                        .or(belongToAnyOf(Spinner.class, CacheLinePadding.class)))
+                        .or(belongToAnyOf(Spinner.class, CacheLinePadding.class, ChannelAccess.class, TaskRunnable.class)))
                 .check(CORE);
     }
 

@@ -62,20 +62,21 @@ class OrderSpecTest {
         Channel<NumberedElement> channel = kind.open();
         int senders = 4;
         List<TestThread<Boolean>> all = new ArrayList<>();
-        try (Sender<NumberedElement> first = channel.sender()) {
+        Sender<NumberedElement> first = channel.sender();
+        first.closeAfter(() -> {
             for (int s = 0; s < senders; s++) {
                 int id = s;
                 Sender<NumberedElement> own = channel.sender();
                 all.add(TestThread.run(thread, () -> {
-                    try (own) {
+                    own.closeAfter(() -> {
                         for (int i = 0; i < MANY; i++) {
                             own.send(new NumberedElement(id, i));
                         }
-                    }
+                    });
                 }));
             }
             assertThat(first.isClosed()).isFalse();
-        }
+        });
 
         List<NumberedElement> received = new ArrayList<>();
         channel.receiveEach(received::add);

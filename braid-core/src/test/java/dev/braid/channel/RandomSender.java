@@ -39,12 +39,15 @@ final class RandomSender {
      * timeout.
      */
     int sendAll() {
-        try (one; two) {
+        try {
             for (int element = from; element < to; element++) {
                 while (!isSent(element)) {
                     cutShort++;
                 }
             }
+        } finally { // closeAfter would report the test's random interrupts to the receivers
+            two.close();
+            one.close();
         }
         return cutShort;
     }

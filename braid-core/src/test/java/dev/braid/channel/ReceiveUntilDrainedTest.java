@@ -39,11 +39,11 @@ class ReceiveUntilDrainedTest {
             return received;
         });
         TestThread<Boolean> sender = TestThread.run(thread, () -> {
-            try (channel) {
+            channel.closeAfter(() -> {
                 for (int i = 0; i < 50; i++) {
                     channel.send(i);
                 }
-            }
+            });
         });
 
         assertThat(receiver.result()).hasSize(50).isSorted();

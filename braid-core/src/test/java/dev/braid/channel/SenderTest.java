@@ -182,19 +182,20 @@ class SenderTest {
         for (int round = 0; round < 20; round++) {
             Channel<Integer> channel = kind.open();
             List<TestThread<Boolean>> senders = new ArrayList<>();
-            try (Sender<Integer> first = channel.sender()) {
+            Sender<Integer> first = channel.sender();
+            first.closeAfter(() -> {
                 for (int s = 0; s < 8; s++) {
                     Sender<Integer> own = channel.sender();
                     senders.add(TestThread.run(thread, () -> {
-                        try (own) {
+                        own.closeAfter(() -> {
                             for (int i = 0; i < 20; i++) {
                                 own.send(i);
                             }
-                        }
+                        });
                     }));
                 }
                 assertThat(first.isClosed()).isFalse();
-            }
+            });
 
             var received = new AtomicInteger();
             channel.receiveEach(element -> received.incrementAndGet());

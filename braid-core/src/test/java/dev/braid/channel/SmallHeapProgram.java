@@ -64,10 +64,12 @@ enum SmallHeapProgram {
             Channel<byte[]> full = full();
             Channel<Integer> ticks = Channel.rendezvous();
             Thread ticker = Thread.ofVirtual().start(() -> {
-                try (ticks) {
-                    for (int i = 0; i < 250_000; i++) {
-                        ticks.send(i);
-                    }
+                try {
+                    ticks.closeAfter(() -> {
+                        for (int i = 0; i < 250_000; i++) {
+                            ticks.send(i);
+                        }
+                    });
                 } catch (InterruptedException e) {
                     throw new AssertionError(e);
                 }

@@ -142,10 +142,10 @@ class ViewTest {
         Channel<String> channel = Channel.buffered(3);
         Channel<String> named = channel.withName("pages");
 
-        try (Sender<String> _ = channel.sender();
-                Sender<String> own = named.sender()) {
-            own.send("one");
-        }
+        channel.sender().closeAfter(() -> {
+            Sender<String> own = named.sender();
+            own.closeAfter(() -> own.send("one"));
+        });
 
         assertThat(channel.receive()).isEqualTo("one");
         assertThat(channel.isClosed()).as("closing the senders of both the channel and its view must close the channel").isTrue();

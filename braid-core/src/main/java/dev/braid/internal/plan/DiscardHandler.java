@@ -2,6 +2,7 @@ package dev.braid.internal.plan;
 
 import dev.braid.TaskConsumer;
 import dev.braid.internal.context.CapturedState;
+import dev.braid.internal.context.ChannelAccess;
 import dev.braid.internal.context.Cleanup;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
@@ -126,14 +127,21 @@ public final class DiscardHandler {
                 return rule.action;
             }
         }
-        return closes && value != null && ResponseBodies.hasCloseableBody(value) ? bodyAction(value) : null;
+        return closes && value != null ? closeAction(value) : null;
     }
 
-    /** Extends {@link #CLOSE} to an HTTP response. This comes last, so that it never shadows the user's own action for responses. */
-    private @Nullable TaskConsumer<Object, ?> bodyAction(Object response) {
+    /**
+     * Extends {@link #CLOSE} to a channel's sender and to an HTTP response, which are not {@code AutoCloseable}. This comes last, so that
+     * it never shadows the user's own action for them.
+     */
+    private @Nullable TaskConsumer<Object, ?> closeAction(Object value) {
+        boolean isSender = ChannelAccess.isSender(value);
+        if (!isSender && !ResponseBodies.hasCloseableBody(value)) {
+            return null;
+        }
         for (Rule rule : rules) {
-            if (rule.action.equals(CLOSE) && rule.applies.test(response)) {
-                return ResponseBodies::close;
+            if (rule.action.equals(CLOSE) && rule.applies.test(value)) {
+                return isSender ? ChannelAccess::close : ResponseBodies::close;
             }
         }
         return null;

@@ -73,6 +73,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
         }
         started.abort(cause);
         pipeline.onFinished(this);
+        started.termination().producers().forwardToCaller();
         return started.termination().failures();
     }
 

@@ -137,12 +137,15 @@ final class LongLivedPrograms {
                 channel("rendezvous", Channel.rendezvous(), Channel::send),
                 channel("buffered, with timeouts", Channel.buffered(4), (channel, number) -> channel.trySend(number, ofDays(1))),
                 channel("a sender per element", Channel.buffered(4), (channel, number) -> {
-                    try (var sender = channel.sender()) {
-                        sender.send(number);
-                    }
+                    var sender = channel.sender();
+                    sender.closeAfter(() -> sender.send(number));
                 }),
                 channel("select with a case that is never chosen", Channel.rendezvous(), (channel, number) -> Select.select(
                         Case.sendRun(channel, number, () -> {}), Case.receiveRun(silent, _ -> {}), Case.afterRun(ofDays(1), () -> {}))),
+                flat("channel: producers whose failures are tolerated", feed -> FOUR.toleratingAll().forEach(feed.iterator(), _ ->
+                        Channel.rendezvous().closeAfter(() -> {
+                            throw new IllegalStateException("no rows");
+                        }))),
                 flat("channel: waits that time out", feed ->
                         FOUR.withLimit(16).forEach(feed.iterator(), _ -> silent.tryReceive(ofNanos(1_000)))),
                 flat("channel: unlimited", feed -> {
@@ -158,9 +161,7 @@ final class LongLivedPrograms {
     private static Program channel(String name, Channel<Long> channel, Use<Channel<Long>> send) {
         return flat("channel: " + name, feed -> FanOut.unlimited().scopeRun((Scope<Exception> scope) -> {
             scope.forkRun(() -> channel.receiveEach(_ -> {}));
-            try (var _ = channel.sender()) {
-                feed.forEach(number -> send.apply(channel, number));
-            }
+            channel.sender().closeAfter(() -> feed.forEach(number -> send.apply(channel, number)));
         }));
     }
 

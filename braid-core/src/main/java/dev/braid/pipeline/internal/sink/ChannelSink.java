@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.sink;
 
 import dev.braid.channel.Sender;
+import dev.braid.internal.run.ProducerFailures;
 import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class ChannelSink {
         try {
             transfer.run();
         } catch (Throwable thrown) {
+            ProducerFailures.beforeClosingWith(thrown);
             out.close(thrown);
             throw thrown;
         }
