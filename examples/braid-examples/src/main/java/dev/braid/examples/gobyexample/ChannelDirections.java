@@ -19,10 +19,11 @@ public final class ChannelDirections {
 
     /** Sends the values 1 through {@code coins}, then closes the channel. */
     static void mint(int coins, Sender<Integer> out) throws InterruptedException {
-        for (int coin = 1; coin <= coins; coin++) {
-            out.send(coin);
-        }
-        out.close();
+        out.closeAfter(() -> {
+            for (int coin = 1; coin <= coins; coin++) {
+                out.send(coin);
+            }
+        });
     }
 
     /** Receives values until the channel is closed, and returns their sum. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * {@code receiveOrEmpty()}. Go panics if you send to a closed channel or close it twice. In Braid, the send throws an exception, and the
  * second close does nothing.
  *
- * <p>A producer closes its channel only after it has sent everything. If it fails, the scope cancels the receiver instead.
+ * <p>Go's {@code defer close(ch)} corresponds to {@code closeAfter}, which also tells the receivers if the producer has failed.
  *
  * <p>A channel can be closed with a cause, which would take a second channel in Go. It also closes automatically once every handle returned
  * by {@code sender()} is closed, which would take a WaitGroup in Go.
@@ -30,12 +30,11 @@ public final class ClosingChannels {
     static List<String> pack(List<String> orders) throws InterruptedException {
         Channel<String> belt = Channel.buffered(2);
         return GO.scope(scope -> {
-            scope.forkRun(() -> {
+            scope.forkRun(() -> belt.closeAfter(() -> {
                 for (String order : orders) {
                     belt.send(order);
                 }
-                belt.close();
-            });
+            }));
             Fork<List<String>> packed = scope.fork(() -> {
                 List<String> parcels = new ArrayList<>();
                 Optional<String> order = belt.receiveOrEmpty();
@@ -61,23 +60,22 @@ public final class ClosingChannels {
                 }
                 return count;
             });
-            Sender<String> first = basket.sender(); // keeps the channel open until every picker has a sender
-            for (int i = 0; i < pickers; i++) {
-                forkPicker(scope, applesEach, basket.sender());
-            }
-            first.close();
+            basket.sender().closeAfter(() -> { // keeps the channel open until every picker has a sender
+                for (int i = 0; i < pickers; i++) {
+                    forkPicker(scope, applesEach, basket.sender());
+                }
+            });
             scope.join();
             return apples.get();
         });
     }
 
     private static void forkPicker(Scope<RuntimeException> scope, int apples, Sender<String> basket) {
-        scope.forkRun(() -> {
+        scope.forkRun(() -> basket.closeAfter(() -> {
             for (int i = 0; i < apples; i++) {
                 basket.send("apple");
             }
-            basket.close();
-        });
+        }));
     }
 
     /** Closes a channel with an exception. The receiver gets the buffered element first, and then the exception. */

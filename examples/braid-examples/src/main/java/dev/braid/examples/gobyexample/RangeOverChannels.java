@@ -38,9 +38,10 @@ public final class RangeOverChannels {
 
     private static Channel<String> queue() throws InterruptedException {
         Channel<String> queue = Channel.buffered(2);
-        queue.send("Ada");
-        queue.send("Grace");
-        queue.close();
+        queue.closeAfter(() -> {
+            queue.send("Ada");
+            queue.send("Grace");
+        });
         return queue;
     }
 }

@@ -1,10 +1,10 @@
 package dev.braid.examples.gobyexample;
 
 import dev.braid.FanOut;
-import dev.braid.Fork;
 import dev.braid.channel.Channel;
 import dev.braid.channel.Receiver;
 import dev.braid.channel.Sender;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +35,9 @@ public final class StatefulGoroutines {
         Channel<Request> requests = Channel.rendezvous();
         return GO.scope(scope -> {
             scope.forkRun(() -> own(requests));
-            Fork<List<String>> owners = scope.fork(() -> {
-                List<String> answers = GO.map(wishes, wish -> ask(wish, requests));
-                requests.close();
-                return answers;
-            });
-            scope.join();
-            return owners.get();
+            List<String> answers = new ArrayList<>();
+            requests.closeAfter(() -> answers.addAll(GO.map(wishes, wish -> ask(wish, requests))));
+            return answers;
         });
     }
 

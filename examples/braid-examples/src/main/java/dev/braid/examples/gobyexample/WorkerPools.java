@@ -30,12 +30,11 @@ public final class WorkerPools {
             for (int i = 0; i < workers; i++) {
                 scope.forkRun(() -> jobs.receiveEach(shirt -> results.send(iron.apply(shirt))));
             }
-            scope.forkRun(() -> {
+            scope.forkRun(() -> jobs.closeAfter(() -> {
                 for (String shirt : shirts) {
                     jobs.send(shirt);
                 }
-                jobs.close();
-            });
+            }));
             Fork<List<String>> done = scope.fork(() -> {
                 List<String> all = new ArrayList<>();
                 while (all.size() < shirts.size()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.channel.Channel;
+import dev.braid.channel.ChannelClosedException;
 import dev.braid.channel.Receiver;
 import dev.braid.channel.Sender;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class ChannelDirectionsTest {
     }
 
     @Test
-    void a_sender_that_fails_does_not_close_the_channel() {
+    void a_sender_that_fails_closes_the_channel_with_its_failure() {
         Channel<Integer> belt = Channel.rendezvous();
         BackgroundCall<Boolean> minting = BackgroundCall.start(() -> {
             ChannelDirections.mint(3, belt);
@@ -31,7 +32,7 @@ class ChannelDirectionsTest {
         minting.interrupt();
 
         assertThatThrownBy(minting::join).isInstanceOf(InterruptedException.class);
-        assertThat(belt.isClosed()).isFalse();
+        assertThatThrownBy(belt::receiveOrEmpty).isInstanceOf(ChannelClosedException.class).hasCauseInstanceOf(InterruptedException.class);
     }
 
     @Test

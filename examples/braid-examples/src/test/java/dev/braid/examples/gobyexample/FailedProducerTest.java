@@ -74,11 +74,11 @@ class FailedProducerTest {
     }
 
     @Test
-    void a_retried_fork_finds_its_sender_open() throws Exception {
+    void a_retry_inside_the_block_finds_the_channel_open() throws Exception {
         failing.add(2);
         BackgroundCall<Path> receiver = BackgroundCall.start(() -> publish(rows));
 
-        sendFromForks(GO.withRetry(Retry.times(1)));
+        rows.closeAfter(() -> GO.withRetry(Retry.times(1)).forEach(ids, id -> rows.send(fetch(id))));
 
         assertThat(Files.readAllLines(receiver.join())).containsExactlyInAnyOrder("row 1", "row 2", "row 3");
     }
@@ -88,10 +88,7 @@ class FailedProducerTest {
         failing.add(2);
 
         GO.scopeRun((Scope<IOException> scope) -> {
-            scope.forkRun(() -> {
-                GO.toleratingAll().forEach(ids, id -> rows.send(fetch(id)));
-                rows.close();
-            });
+            scope.forkRun(() -> rows.closeAfter(() -> GO.toleratingAll().forEach(ids, id -> rows.send(fetch(id)))));
             scope.forkRun(() -> publish(rows));
         });
 
@@ -100,33 +97,22 @@ class FailedProducerTest {
 
     private void exportInScope() throws IOException, InterruptedException {
         GO.scopeRun((Scope<IOException> scope) -> {
-            scope.forkRun(() -> {
+            scope.forkRun(() -> rows.closeAfter(() -> {
                 for (int id : ids) {
                     rows.send(fetch(id));
                 }
-                rows.close();
-            });
+            }));
             scope.forkRun(() -> publish(rows));
         });
     }
 
     private void sendFromForks(FanOut policy) throws IOException, InterruptedException {
-        try {
-            policy.scopeRun((Scope<IOException> scope) -> {
-                Sender<String> first = rows.sender();
-                for (int id : ids) {
-                    Sender<String> own = rows.sender();
-                    scope.forkRun(() -> {
-                        own.send(fetch(id));
-                        own.close();
-                    });
-                }
-                first.close();
-            });
-        } catch (Throwable e) {
-            rows.close(e);
-            throw e;
-        }
+        rows.sender().closeAfter(() -> policy.scopeRun((Scope<IOException> scope) -> {
+            for (int id : ids) {
+                Sender<String> own = rows.sender();
+                scope.forkRun(() -> own.closeAfter(() -> own.send(fetch(id))));
+            }
+        }));
     }
 
     private String fetch(int id) throws IOException {
