@@ -1,6 +1,7 @@
 package dev.braid;
 
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.form.ResultMap;
 import dev.braid.internal.text.ElementText;
 import dev.braid.internal.text.SafeText;
@@ -137,11 +138,13 @@ public final class Outcomes {
         if (!failures.isEmpty()) {
             String more = failures.size() > MAX_LISTED_FAILURES ? " and " + (failures.size() - MAX_LISTED_FAILURES) + " more" : "";
             String cancelled = cancels.isEmpty() ? "" : "; " + cancels.size() + " cancelled";
-            throw new TasksFailedException(failures.size() + ofAll + "failed: " + named + more + cancelled, failures);
+            var failed = new TasksFailedException(failures.size() + ofAll + "failed: " + named + more + cancelled, failures);
+            throw cancels.isEmpty() ? failed : UnstartedElements.forward(cancels.getFirst(), failed);
         }
         if (!cancels.isEmpty()) {
             Throwable first = cancels.getFirst();
-            throw Exceptions.cancelledBy(cancels.size() + ofAll + "were cancelled: " + SafeText.of(first), first);
+            String message = cancels.size() + ofAll + "were cancelled: " + SafeText.of(first);
+            throw UnstartedElements.forward(first, Exceptions.cancelledBy(message, first));
         }
     }
 }

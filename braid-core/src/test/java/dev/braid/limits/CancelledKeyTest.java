@@ -25,6 +25,7 @@ import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -112,6 +113,10 @@ class CancelledKeyTest {
         }
     }
 
+    private static void timingOut(Pipeline<?> pipeline) throws InterruptedException {
+        pipeline.under(policy -> policy.withTimeout(ofSeconds(1))).count();
+    }
+
     private static void interrupting(TaskRunnable<Exception> block) throws Exception {
         Thread caller = Thread.currentThread();
         try (var _ = Context.current().withTimeout(ofSeconds(1)).onCancel(_ -> caller.interrupt())) {
@@ -154,6 +159,19 @@ class CancelledKeyTest {
                         () -> outer.parts(parts -> parts.required("events", outer, calling(call, policy)).get()))),
                 stop("cancel() around a pipeline", (policy, call) -> cancelling(() -> Pipeline.of(policy).forEach(call))),
                 stop("cancel() around a stage", (policy, call) -> cancelling(() -> Pipeline.of(policy).forEach(outer, call))),
+                stop("a deadline around a buffer", (policy, call) -> timingOut(Pipeline.of(policy).peek(call).buffer(1))),
+                stop("a deadline around a merge", (policy, call) -> timingOut(Pipeline.of(policy).peek(call).merge(Pipeline.empty()))),
+                stop("a deadline around a generator", (policy, call) -> timingOut(Pipeline.generate(_ -> call.accept(policy)))),
+                stop("a deadline around an inner stage", (policy, call) -> timingOut(
+                        Pipeline.of(policy).flatMap(_ -> Pipeline.of(calling(call, policy)).parallel(outer, TaskCallable::call)))),
+                stop("a deadline around a group's buffer", (policy, call) -> timingOut(
+                        Pipeline.of(policy).groupBy(_ -> "all", 1, (_, group) -> group.peek(call).buffer(1)))),
+                stop("a failed stage behind a buffer", (policy, call) -> Pipeline.of(0, 1).peek(n -> {
+                    if (n == 1) {
+                        call.accept(policy);
+                    }
+                }).buffer(1).forEach(outer, _ -> failAfter(1))),
+                stop("an idle timeout", (policy, call) -> Pipeline.of(policy).peek(call).idleTimeout(ofSeconds(1)).count()),
                 stop("an interrupt", (policy, call) -> interrupting(() -> call.accept(policy))),
                 stop("an interrupt of callUnchecked", (policy, call) -> interrupting(() -> Context.callUnchecked(calling(call, policy)))));
         return all.stream().flatMap(stop -> Stream.of(Form.values()).map(form -> Arguments.of(stop, form)));
@@ -221,6 +239,19 @@ class CancelledKeyTest {
     }
 
     @Test
+    void P3_handlingUnstarted_receives_the_elements_even_if_an_enclosing_retry_swallows_the_exception() {
+        inManySchedules(_ -> {
+            Iterator<String> events = EVENTS.iterator();
+            List<String> requeued = new ArrayList<>();
+
+            FanOut.unlimited().withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(1))
+                    .run(() -> PER_KEY.handlingUnstarted(String.class, requeued::add).forEach(events, this::block));
+
+            assertThat(requeued).containsExactly("a2", "b2", "a3");
+        });
+    }
+
+    @Test
     void P3_an_element_that_the_iterator_returns_after_the_cancellation_does_not_run() {
         inManySchedules(simulation -> {
             received.clear();
@@ -243,7 +274,13 @@ class CancelledKeyTest {
 
             assertThat(received).containsExactlyInAnyOrder("a1", "b1");
             assertThat(outcomes).hasSize(5).hasOnlyElementsOfType(Outcome.Cancelled.class);
-            assertThat(FanOut.unstarted(Outcomes.failures(outcomes).getFirst())).containsExactly("a2", "b2", "a3");
+            List<Outcome<String>> withFailure = List.of(new Outcome.Failure<>(new IOException()), outcomes.getLast());
+            assertThat(List.of(
+                            Outcomes.failures(outcomes).getFirst(),
+                            catchThrowable(outcomes.getLast()::getOrThrow),
+                            catchThrowable(() -> Outcomes.getOrThrow(outcomes)),
+                            catchThrowable(() -> Outcomes.getOrThrow(withFailure))))
+                    .allSatisfy(thrown -> assertThat(FanOut.unstarted(thrown)).containsExactly("a2", "b2", "a3"));
         });
     }
 

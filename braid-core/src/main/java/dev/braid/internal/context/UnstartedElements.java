@@ -78,9 +78,10 @@ public final class UnstartedElements {
         forward(nested, call, replacement, call, run);
     }
 
-    /** Attaches the elements of an interrupted call to the exception that wraps its interrupt, because that cause is not searched. */
-    public static void forward(InterruptedException interrupt, CancelledException wrapper) {
-        forward(interrupt, null, wrapper, CurrentContext.ownerNode(), "the interrupted call");
+    /** Attaches the elements of a call's exception to a wrapper that the caller is about to throw, and returns the wrapper. */
+    public static <X extends Throwable> X forward(Throwable ofCall, X wrapper) {
+        forward(ofCall, null, wrapper, CurrentContext.ownerNode(), "the call");
+        return wrapper;
     }
 
     private static void forward(Throwable nested, @Nullable ContextNode within, Throwable replacement, ContextNode call, String run) {

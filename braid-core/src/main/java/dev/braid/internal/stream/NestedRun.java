@@ -3,6 +3,7 @@ package dev.braid.internal.stream;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.run.LocalRun;
 import java.util.List;
 import java.util.Objects;
@@ -93,6 +94,12 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     final boolean hasDeferredTasks() {
         LocalRun<?> started = run;
         return started != null && started.progress().hasDeferredTasks();
+    }
+
+    /** Returns the elements that the calls in this finished run's tasks never started. */
+    final List<UnstartedElements> unstartedOfNestedCalls() {
+        LocalRun<?> started = run;
+        return started == null ? List.of() : started.termination().unstartedOfCalls();
     }
 
     /** Returns the underlying run; null until it is about to start. */
