@@ -66,7 +66,7 @@ class FailuresAndTimeoutsTest {
 
     @Test
     @InVirtualTime
-    void only_the_iterator_shows_that_partial_outcomes_left_input_unread() throws InterruptedException {
+    void a_cancelled_outcome_shows_that_partial_outcomes_left_input_unread() throws InterruptedException {
         Iterator<Integer> rows = List.of(1, 2, 3, 4).iterator();
 
         List<Outcome<Integer>> outcomes = FanOut.limit(1).withTimeout(ofMillis(1_500)).withPartialOnDeadline().outcomes(rows, row -> {
@@ -74,8 +74,9 @@ class FailuresAndTimeoutsTest {
             return row;
         });
 
-        assertThat(outcomes).hasSize(2).allMatch(Outcome.Success.class::isInstance);
-        assertThat(rows.hasNext()).isTrue();
+        assertThat(Outcomes.successes(outcomes)).containsExactly(1, 2);
+        assertThat(outcomes).hasSize(3).last().isInstanceOf(Outcome.Cancelled.class);
+        assertThat(rows).toIterable().containsExactly(3, 4);
     }
 
     @ParameterizedTest

@@ -63,8 +63,8 @@ class OtherPitfallsTest {
 
     @Test
     @InVirtualTime
-    void later_events_from_a_stream_are_applied_after_a_deadline() {
-        assertThat(applyWithInterruptedEvent(LEDGER)).containsExactly(0, 2, 3);
+    void later_events_from_a_stream_are_not_applied_after_a_deadline() {
+        assertThat(applyWithInterruptedEvent(LEDGER)).containsExactly(0);
     }
 
     @Test
