@@ -38,7 +38,9 @@ final class SentTask implements SentReservation.Claimant {
     final Payload argument;
     final Payload observed; // the serialized state that observers captured for the function
     private final ContextNode context = CurrentContext.node();
-    private final boolean isExemptFromDrain = CurrentTask.requireWorker().isExemptFromDrain();
+
+    /** Whether a drain lets the task be sent. Set by any thread once the task may have started, and so cannot be handed back. */
+    private volatile boolean isExemptFromDrain = CurrentTask.requireWorker().isExemptFromDrain();
 
     /** Signaled when the task has a result or needs new tokens. The task's thread installs a new waiter before it renews the tokens. */
     private volatile Waiter waiter = newWaiter();
@@ -89,6 +91,7 @@ final class SentTask implements SentReservation.Claimant {
         next.refusals.putAll(refusals);
         next.losses = losses;
         next.unfinished = unfinished + 1;
+        next.isExemptFromDrain = true;
         markStarted();
         return next;
     }
@@ -96,6 +99,7 @@ final class SentTask implements SentReservation.Claimant {
     /** Records that the function may have started. That spends the rate limit tokens, so a rerun needs new ones. */
     void markStarted() {
         mayHaveStarted = true;
+        isExemptFromDrain = true;
         if (pacing != null) {
             pacing.tokens.spend();
         }

@@ -39,7 +39,7 @@ public final class GroupRun extends NestedRun {
     @Override
     LocalRun<?> newRun(ContextNode parent) {
         var function = captured.withObserversOf(ofPipeline).wrap(PipelineRuns.CALL_BLOCK);
-        var role = new RunRole.PipelineLoops(JoinMode.later(closed));
+        var role = new RunRole.PipelineLoops(JoinMode.later(closed), drain());
         return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>create(plan, role, parent, blocks, function, new NoResultFanIn());
     }
 

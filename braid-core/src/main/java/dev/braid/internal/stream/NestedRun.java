@@ -5,6 +5,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.PipelineDrain;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,10 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     final List<UnstartedElements> unstartedOfNestedCalls() {
         LocalRun<?> started = run;
         return started == null ? List.of() : started.termination().unstartedOfCalls();
+    }
+
+    final PipelineDrain drain() {
+        return pipeline.drain();
     }
 
     /** Returns the underlying run; null until it is about to start. */

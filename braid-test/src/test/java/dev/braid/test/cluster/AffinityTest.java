@@ -11,6 +11,7 @@ import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.FanOut;
 import dev.braid.Retry;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;

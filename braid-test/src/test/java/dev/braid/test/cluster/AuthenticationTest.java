@@ -16,6 +16,7 @@ import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;

@@ -15,6 +15,7 @@ import dev.braid.Outcomes;
 import dev.braid.Retry;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFunction;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;

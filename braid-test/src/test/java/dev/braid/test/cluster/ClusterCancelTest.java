@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.test.LogLines;
 import dev.braid.test.RecordingObserver;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;

@@ -13,6 +13,8 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Outcomes;
+import dev.braid.Rate;
+import dev.braid.Retry;
 import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.TestCluster;
@@ -20,6 +22,7 @@ import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -86,17 +89,39 @@ class ClusterDrainTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void the_task_of_a_lost_member_is_not_run_again() {
+    void the_task_of_a_lost_member_runs_again_because_it_cannot_be_handed_back() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(1, "a");
         CancellableContext context = drainingAfter(ofSeconds(1), () -> {
             cluster.kill("a");
             cluster.start("b");
         });
 
-        assertThatThrownBy(() -> context.run(() -> requeueing.on(cluster).map(List.of(0), n -> work(n, ofSeconds(10)))))
-                .isInstanceOf(CancelledException.class);
+        List<Outcome<Integer>> outcomes = context.call(() -> requeueing.on(cluster).outcomes(numbers(3), n -> work(n, ofSeconds(10))));
 
-        assertThat(STARTED).containsExactly(0);
+        assertThat(Outcomes.successes(outcomes)).containsAll(STARTED).contains(0);
+        assertThat(Stream.concat(Outcomes.successes(outcomes).stream(), unstarted.stream())).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void a_task_that_has_started_keeps_its_retries_whenever_the_drain_arrives() throws Exception {
+        FanOut retrying = requeueing.withRetry(Retry.times(2).backoff(ofMillis(20))).withRate(Rate.of(1, ofMillis(5)));
+        TestCluster cluster = TestCluster.ofSlots(1, "a", "b");
+        for (int millis = 5; millis < 120; millis += 7) {
+            forgetTasks();
+            unstarted.clear();
+
+            List<Outcome<Integer>> outcomes = drainingAfter(ofMillis(millis), () -> {}).call(() -> retrying.on(cluster)
+                    .outcomes(numbers(20), n -> {
+                        if (Collections.frequency(FINISHED, work(n, ofMillis(10))) < 3) {
+                            throw new IOException("HTTP 503");
+                        }
+                        return n;
+                    }));
+
+            List<Integer> finished = Outcomes.successes(outcomes);
+            assertThat(finished).hasSameElementsAs(STARTED).isNotEmpty();
+            assertThat(Stream.concat(finished.stream(), unstarted.stream())).containsExactlyInAnyOrderElementsOf(numbers(20));
+        }
     }
 
     @VirtualTimeTest(schedules = 10)

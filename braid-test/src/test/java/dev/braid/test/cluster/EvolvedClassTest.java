@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.EngineException;
 import dev.braid.Outcome;
 import dev.braid.engine.MemberProfile;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;

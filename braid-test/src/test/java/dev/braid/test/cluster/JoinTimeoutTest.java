@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.Context;
 import dev.braid.Hedge;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;

@@ -17,6 +17,7 @@ import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.TaskServer;
+import dev.braid.test.LogLines;
 import dev.braid.test.Schedule;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;

@@ -14,6 +14,7 @@ import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.Outcome;
 import dev.braid.engine.RemoteTask;
+import dev.braid.test.LogLines;
 import dev.braid.test.RecordingObserver;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.FanOut;
 import dev.braid.Rate;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;

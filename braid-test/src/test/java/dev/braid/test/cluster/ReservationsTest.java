@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.Context;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;

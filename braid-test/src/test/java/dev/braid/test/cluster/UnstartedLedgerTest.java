@@ -18,6 +18,7 @@ import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.RemoteFunction;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.test.LogLines;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import java.io.IOException;

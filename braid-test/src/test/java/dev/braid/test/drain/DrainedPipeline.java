@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Rate;
 import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.pipeline.Unfolded;
@@ -22,8 +21,11 @@ import dev.braid.test.drain.PipelineShape.Trigger;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -35,16 +37,21 @@ import org.jspecify.annotations.Nullable;
 final class DrainedPipeline {
 
     private final PipelineShape shape;
+    private final Attempts attempts;
     private final RandomGenerator random;
     private final Ledger ledger = new Ledger();
     private final CancellableContext context = Context.current().withCancel();
-    private final Rate rate = Rate.of(1, ofMillis(7));
+    private final IOException failure = new IOException("quota exceeded");
+
+    /** One result for each element, so that a hedge's attempts return the same object. */
+    private final Map<Integer, Result> resultsById = new ConcurrentHashMap<>();
 
     /** When the drain was requested, in milliseconds; written by the requesting thread. */
     private volatile long drainedAt = Long.MAX_VALUE;
 
-    DrainedPipeline(PipelineShape shape, RandomGenerator random) {
+    DrainedPipeline(PipelineShape shape, Attempts attempts, RandomGenerator random) {
         this.shape = shape;
+        this.attempts = attempts;
         this.random = random;
     }
 
@@ -53,13 +60,26 @@ final class DrainedPipeline {
             after(ofMillis(random.nextInt(100)), this::drain);
         }
         Throwable thrown = catchThrowable(() -> context.run(this::run));
+        boolean isCancelled = context.isCancelled();
+        attempts.checkPermits();
         Context.sleep(ofSeconds(1)); // lets the threads outside the pipeline finish
-        ledger.check(shape, thrown);
+        if (isCancelled) {
+            ledger.checkCancelled(thrown);
+        } else {
+            ledger.check(shape, thrown);
+        }
     }
 
     private void drain() {
-        drainedAt = VirtualTime.elapsed().toMillis();
+        drainedAt = Math.min(drainedAt, VirtualTime.elapsed().toMillis());
         context.drain();
+        cancelSometimes();
+    }
+
+    private void cancelSometimes() {
+        if (random.nextInt(4) == 0) {
+            after(ofMillis(random.nextBoolean() ? 0 : random.nextInt(30)), context::cancel);
+        }
     }
 
     private boolean isAfterDrain() {
@@ -105,7 +125,7 @@ final class DrainedPipeline {
 
             @Override
             public void onNext(Result result) {
-                receive(result);
+                var _ = catchThrowable(() -> receive(result)); // a subscriber must not throw, even if it is cancelled
             }
 
             @Override
@@ -209,16 +229,13 @@ final class DrainedPipeline {
     }
 
     private Pipeline<Result> parallel(Pipeline<Element> input) {
-        FanOut plain = discarding(shape.option() == Option.PER_CORE ? FanOut.perCore() : FanOut.limit(3));
+        FanOut plain = attempts.addTo(discarding(shape.option() == Option.PER_CORE ? FanOut.perCore() : FanOut.limit(3)));
         FanOut base = shape.trigger() == Trigger.FAILURE ? plain.drainingOnFailure() : plain;
         FanOut policy = switch (shape.option()) {
             case NONE, PER_CORE -> base;
-            case PERMITS -> base.withPermits(ledger.permits);
-            case RATE -> base.withRate(rate);
             case THREAD_PER_TASK -> base.threadPerTask();
             case WINDOW -> base.withWindow(3);
             case HANDLER -> base.handlingUnstarted(Element.class, element -> ledger.unstarted.add(element.id()));
-            case HEDGE -> base.withHedge(ofSeconds(1));
         };
         return switch (shape.order()) {
             case INPUT -> input.parallel(policy, this::work);
@@ -247,23 +264,28 @@ final class DrainedPipeline {
     }
 
     private Result work(Element element) throws IOException, InterruptedException {
-        ledger.started.add(element.id());
-        if (isAfterDrain()) {
-            ledger.startedAfterDrain.add(element.id());
+        int id = element.id();
+        if (ledger.started.addIfAbsent(id) && isAfterDrain()) {
+            ledger.startedAfterDrain.add(id);
         }
-        boolean triggers = pause(element.id(), 20) == shape.triggering();
-        if (triggers && shape.trigger() == Trigger.REQUEST_BY_TASK) {
+        if (attempts.hedges()) {
+            Context.sleep(ofMillis(random.nextInt(20)));
+        } else {
+            pause(id, 20);
+        }
+        if (id == shape.triggering() && shape.trigger() == Trigger.REQUEST_BY_TASK) {
             drain();
-        } else if (triggers && shape.trigger() == Trigger.FAILURE) {
+        } else if (id == shape.triggering() && shape.trigger() == Trigger.FAILURE) {
             throw failure();
         }
-        ledger.finished.add(FanOut.limit(1).call(element::id)); // a nested call must go on
-        return new Result(element.id());
+        attempts.failSometimes(id);
+        ledger.finished.addIfAbsent(FanOut.limit(1).map(List.of(element), Element::id).getFirst()); // a nested call must go on
+        return resultsById.computeIfAbsent(id, Result::new);
     }
 
     private IOException failure() {
-        var failure = new IOException("quota exceeded");
         ledger.failures.add(failure);
+        cancelSometimes();
         return failure;
     }
 

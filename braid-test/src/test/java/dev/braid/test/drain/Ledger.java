@@ -6,7 +6,6 @@ import dev.braid.CancelledException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
-import dev.braid.Permits;
 import dev.braid.test.Recording;
 import dev.braid.test.RecordingObserver;
 import dev.braid.test.drain.PipelineShape.Order;
@@ -32,10 +31,10 @@ final class Ledger {
     final List<Integer> taken = new CopyOnWriteArrayList<>();
     final List<Integer> takenAfterDrain = new CopyOnWriteArrayList<>();
     final List<Integer> unstarted = new CopyOnWriteArrayList<>();
-    final List<Integer> started = new CopyOnWriteArrayList<>();
+    final CopyOnWriteArrayList<Integer> started = new CopyOnWriteArrayList<>();
     final List<Integer> startedAfterDrain = new CopyOnWriteArrayList<>();
     final List<Integer> interrupted = new CopyOnWriteArrayList<>();
-    final List<Integer> finished = new CopyOnWriteArrayList<>();
+    final CopyOnWriteArrayList<Integer> finished = new CopyOnWriteArrayList<>();
     final List<Integer> received = new CopyOnWriteArrayList<>();
 
     /** The results that were discarded, or that a later stage failed on or reported as unstarted. */
@@ -44,12 +43,10 @@ final class Ledger {
     final List<Integer> openResources = new CopyOnWriteArrayList<>();
     final List<IOException> failures = new CopyOnWriteArrayList<>();
     final RecordingObserver observer = new RecordingObserver();
-    final Permits permits = Permits.of(2);
 
     void check(PipelineShape shape, @Nullable Throwable thrown) {
         assertThat(interrupted).as("interrupted").isEmpty();
         assertThat(openResources).as("open resources").isEmpty();
-        assertThat(permits.available()).as("permits").isEqualTo(2);
         // Each source may finish its read, and each first stage may start the element that it was waiting for.
         assertThat(takenAfterDrain).as("taken after the drain").hasSizeLessThanOrEqualTo(2);
         assertThat(startedAfterDrain).as("started after the drain").hasSizeLessThanOrEqualTo(shape.place() == Place.MAIN_PATH ? 1 : 2);
@@ -64,6 +61,15 @@ final class Ledger {
         if (failures.isEmpty()) {
             assertThat(observer.recording().events()).as("events").noneMatch(Ledger::showsFailure);
         }
+    }
+
+    /** Checks what still holds if a cancellation has cut the drain short. */
+    void checkCancelled(@Nullable Throwable thrown) {
+        assertThat(openResources).as("open resources").isEmpty();
+        if (thrown != null) {
+            FanOut.unstarted(thrown).forEach(element -> unstarted.add(((Element) element).id()));
+        }
+        assertThat(Stream.concat(started.stream(), unstarted.stream())).as("started or reported").doesNotHaveDuplicates();
     }
 
     private void checkComplete(PipelineShape shape) {
@@ -91,6 +97,8 @@ final class Ledger {
     private void checkElements(PipelineShape shape) {
         List<Integer> handedOver = Stream.concat(started.stream(), unstarted.stream()).toList();
         assertThat(handedOver).as("started or reported").doesNotHaveDuplicates();
+        assertThat(started).as("started, and so finished")
+                .allMatch(id -> finished.contains(id) || (shape.trigger() == Trigger.FAILURE && id == shape.triggering()));
         if (!shape.before().drops() && shape.place() != Place.FLAT_MAP && shape.place() != Place.CONCATENATED_BRANCHES) {
             assertThat(taken).as("taken, and so started or reported").allMatch(handedOver::contains);
         }

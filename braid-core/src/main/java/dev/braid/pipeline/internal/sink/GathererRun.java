@@ -34,6 +34,7 @@ public final class GathererRun<T, R> {
         exchange = new GathererExchange();
         Outlet outlet = new Outlet(stages.apply(exchange.source()), exchange.streamGate());
         exchange.connect(outlet);
+        outlet.drain().onElementTaken();
         run = outlet.newRun(FORM, exchange);
         leakGuard = ResultSpliterator.guard(this, run)::clean;
     }

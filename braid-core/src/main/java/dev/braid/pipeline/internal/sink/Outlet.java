@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.sink;
 import dev.braid.Context;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.run.PipelineDrain;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.internal.stream.ReaderKind;
 import dev.braid.internal.stream.ResultSource;
@@ -56,6 +57,10 @@ final class Outlet {
         this.segment = opened.newSegment();
         this.lane = new Lane("outlet", BufferStage.laneCapacity(pipeline.last(), Lane.CAPACITY), reader, opened.segment());
         lane.setReader(segment);
+    }
+
+    PipelineDrain drain() {
+        return opened.monitor().drain();
     }
 
     /** Creates an unstarted run that is read through {@code results}. */

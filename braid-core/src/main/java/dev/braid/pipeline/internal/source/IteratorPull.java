@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Emits the elements of an iterator or a stream. The stream, if any, is closed at the end. This source can be run only once. */
-public final class IteratorPull extends SourcePull {
+public final class IteratorPull extends BlockingSourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;
     private @Nullable Callable<?> closeAction;
@@ -22,7 +22,6 @@ public final class IteratorPull extends SourcePull {
 
     private IteratorPull(OpeningContext opening, Supplier<? extends Iterator<?>> opener, @Nullable Callable<?> closeAction) {
         super(opening);
-        opening.run().drain().onBlockingSourceOpened();
         this.opener = opener;
         this.closeAction = closeAction;
     }
@@ -46,8 +45,7 @@ public final class IteratorPull extends SourcePull {
     }
 
     @Override
-    public Object next() throws Exception {
-        checkpoint();
+    Object read() throws Exception {
         Iterator<?> from = iterator;
         if (from == null) {
             iterator = from = opener.get();
@@ -60,11 +58,12 @@ public final class IteratorPull extends SourcePull {
             throw new NullPointerException("element " + count + " is null; null elements are not allowed");
         }
         count++;
-        return emit(next);
+        return next;
     }
 
     @Override
     public void close(PipelineCloser closing) {
+        super.close(closing);
         if (opening().isInner() && closing.keepsOpen(opening())) {
             return; // the stream may be the resource of the enclosing using
         }

@@ -1,7 +1,6 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.pipeline.internal.graph.OpeningContext;
-import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -13,13 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Emits the lines of a text file or input stream. */
-public final class LinePull extends SourcePull {
+public final class LinePull extends BlockingSourcePull {
 
     private final LineReader reader;
 
     private LinePull(OpeningContext opening, LineReader reader) {
         super(opening);
-        opening.run().drain().onBlockingSourceOpened();
         this.reader = reader;
     }
 
@@ -48,12 +46,8 @@ public final class LinePull extends SourcePull {
     }
 
     @Override
-    public Object next() throws Exception {
-        checkpoint();
+    Object read() throws Exception {
         String line = reader.readLine();
-        return line == null ? Signal.END : emit(line);
+        return line == null ? Signal.END : line;
     }
-
-    @Override
-    public void close(PipelineCloser closing) {}
 }

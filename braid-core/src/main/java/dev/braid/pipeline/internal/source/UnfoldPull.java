@@ -2,7 +2,6 @@ package dev.braid.pipeline.internal.source;
 
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.OpeningContext;
-import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
@@ -10,7 +9,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.Optional;
 
 /** Emits elements computed from a state, until the function returns an empty optional. */
-public final class UnfoldPull extends SourcePull {
+public final class UnfoldPull extends BlockingSourcePull {
 
     /** The error message for a function that returns null. */
     public static final String NULL_STEP = "unfold: the function returned null; return Optional.empty() after the last element";
@@ -20,7 +19,6 @@ public final class UnfoldPull extends SourcePull {
 
     private UnfoldPull(OpeningContext opening, Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
         super(opening);
-        opening.run().drain().onBlockingSourceOpened();
         this.state = first;
         this.function = function;
     }
@@ -33,16 +31,12 @@ public final class UnfoldPull extends SourcePull {
     }
 
     @Override
-    public Object next() throws Exception {
-        checkpoint();
+    Object read() throws Exception {
         Optional<Step> next = function.apply(state);
         if (next.isEmpty()) {
             return Signal.END;
         }
         state = next.get().state();
-        return emit(next.get().element());
+        return next.get().element();
     }
-
-    @Override
-    public void close(PipelineCloser closing) {}
 }

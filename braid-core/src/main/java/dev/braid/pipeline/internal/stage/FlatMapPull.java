@@ -49,6 +49,7 @@ public final class FlatMapPull extends FusedPull {
         this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
         this.function = function;
         this.reader = opening.newLateReader();
+        ofInput.setExpander(opening.segment());
     }
 
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {

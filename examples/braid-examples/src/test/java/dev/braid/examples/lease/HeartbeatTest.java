@@ -5,7 +5,9 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
@@ -46,6 +48,47 @@ class HeartbeatTest {
             assertThat(outbox.expiry).as("no renewal follows the call").isEqualTo(expiry);
             assertThat(outbox.sent).isNotEmpty().isEqualTo(loop.sent);
         });
+    }
+
+    @VirtualTimeTest(schedules = 200)
+    void work_that_races_with_a_drain_has_its_lease_renewed_or_does_not_start() {
+        CancellableContext batch = Context.current().withCancel();
+        List<String> events = new ArrayList<>();
+        VirtualTime.threads().newThread(batch::drain).start();
+
+        Throwable thrown = catchThrowable(() -> batch.run(() -> withHeartbeat(INTERVAL, () -> events.add("renewed"), () -> {
+            events.add("started");
+            return workFor(ofSeconds(25));
+        })));
+
+        assertThat(thrown == null || thrown instanceof CancelledException).as("%s", thrown).isTrue();
+        assertThat(events).isEqualTo(thrown == null ? List.of("started", "renewed", "renewed") : List.of());
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_task_that_is_running_during_a_drain_still_gets_its_heartbeat() throws Exception {
+        CancellableContext batch = Context.current().withCancel();
+        List<String> events = new ArrayList<>();
+
+        batch.run(() -> FanOut.limit(1).forEach(List.of(1), _ -> {
+            batch.drain();
+            withHeartbeat(INTERVAL, () -> events.add("renewed"), () -> workFor(ofSeconds(25)));
+        }));
+
+        assertThat(events).hasSize(2);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_drain_reaches_the_batch_that_holds_the_lease() {
+        CancellableContext batch = Context.current().withCancel();
+        List<Integer> finished = new ArrayList<>();
+
+        assertThatThrownBy(() -> batch.run(() -> withHeartbeat(INTERVAL, batch::drain, () -> FanOut.limit(1).map(List.of(1, 2), row -> {
+            workFor(ofSeconds(100));
+            return finished.add(row);
+        })))).isInstanceOf(CancelledException.class);
+
+        assertThat(finished).containsExactly(1);
     }
 
     @VirtualTimeTest(schedules = 20)

@@ -1,4 +1,4 @@
-package dev.braid.test.cluster;
+package dev.braid.test;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,17 +7,17 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Captures Braid's log messages. */
-final class LogLines {
+public final class LogLines {
 
     private LogLines() {}
 
     @FunctionalInterface
-    interface Block<X extends Exception> {
+    public interface Block<X extends Exception> {
         void run() throws X;
     }
 
     /** Returns the lines that Braid logs during {@code block}. */
-    static <X extends Exception> List<String> record(Block<X> block) throws X {
+    public static <X extends Exception> List<String> record(Block<X> block) throws X {
         List<String> lines = new ArrayList<>();
         var handler = new Handler() {
             @Override
