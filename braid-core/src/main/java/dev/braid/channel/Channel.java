@@ -20,9 +20,11 @@ import java.util.concurrent.atomic.AtomicLong;
  *     }
  * });
  * // consumer thread
- * for (Page page : pages) {
- *     store(page);
- * }
+ * pages.closeAfter(() -> { // unblocks the producer if store fails
+ *     for (Page page : pages) {
+ *         store(page);
+ *     }
+ * });
  * }</pre>
  *
  * <p>If the producer fails, {@link #closeAfter} makes the consumer fail too, so that it does not mistake partial results for complete ones.

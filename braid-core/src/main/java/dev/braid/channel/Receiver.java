@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * The receiving side of a channel. Use it as the parameter type for code that only receives.
+ * The receiving side of a channel. Use it as the parameter type for code that only receives. Give a consumer that may stop early the
+ * {@link Channel} instead, so that it can close it and unblock the senders.
  *
  * <p>Each element is delivered to exactly one receiver. Blocked receivers are served in FIFO order, except that on an unbuffered channel,
  * new receivers may barge ahead of them up to 32 times in a row.

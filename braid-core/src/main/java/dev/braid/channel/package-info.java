@@ -8,7 +8,7 @@
  * <p><b>Closing.</b> A <em>closed</em> channel accepts no more elements. Any send, including one that is already blocked, throws
  * {@link dev.braid.channel.ChannelClosedException} without sending its element. A channel is <em>drained</em> once it is closed and all of
  * its elements have been received. A producer should use {@link dev.braid.channel.Sender#closeAfter}, which tells the receivers whether it
- * has succeeded.
+ * has succeeded. So should a consumer that may stop early, or the senders can stay blocked.
  *
  * <p><b>Interruption and cancellation.</b> If a thread is interrupted on entry to a blocking method or while waiting in it, the method
  * throws {@link java.lang.InterruptedException} without sending or receiving an element. The caller's {@code Context} can also be cancelled

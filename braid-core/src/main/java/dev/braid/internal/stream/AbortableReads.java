@@ -18,12 +18,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the reads of a pipeline's source in a context of their own, which is cancelled if the pipeline has failed and only waits for a read.
  * The source then throws as any drained source does, so the stages downstream still pass on the elements that they hold.
+ *
+ * <p>A read may ignore that, and need a repeated interrupt or an {@code onCancel} action that an earlier stage has registered. After the
+ * cleanup time, the whole run that makes the read is therefore cancelled.
  */
 public final class AbortableReads {
 
     private final DrainSignal drain;
     private final BooleanSupplier mustStop;
     private final Interruption interruption;
+    private final ContextNode parent = CurrentContext.node();
     private final ContextNode context;
     private final Context.Registration link;
     private final Context.Registration registration;
@@ -34,12 +38,11 @@ public final class AbortableReads {
     /** Whether the reads are aborted; written by the timer thread before it cancels the context. */
     private volatile boolean isAborted;
 
-    /** When the interrupt is repeated; used by the timer thread. */
-    private long repeatAt;
+    /** When the reads were aborted; used by the timer thread. */
+    private long abortedAt;
 
     /** Prepares for reads in the current context. {@code mustStop} returns whether the drain applies to the source. */
     public AbortableReads(PipelineMonitor pipeline, BooleanSupplier mustStop) {
-        ContextNode parent = CurrentContext.node();
         this.drain = pipeline.drain().signal();
         this.mustStop = mustStop;
         this.interruption = pipeline.plan().threads().interruption().ofTasksForBlock();
@@ -49,7 +52,12 @@ public final class AbortableReads {
     }
 
     public boolean isForCurrentContext() {
-        return context.enclosingContext() == CurrentContext.node();
+        return parent == CurrentContext.node();
+    }
+
+    /** Returns the context of the reads, whose {@code onCancel} actions run when they are aborted. */
+    public Context context() {
+        return context;
     }
 
     public Object call(TaskCallable<Object, Exception> read) throws Exception {
@@ -84,11 +92,10 @@ public final class AbortableReads {
         ScopeBlock block = latest;
         if (!isAborted && mustStop.getAsBoolean()) {
             isAborted = true;
-            repeatAt = now + Durations.nanos(interruption.firstCleanupTime());
+            abortedAt = now;
             context.cancelWithoutWaiting(Objects.requireNonNull(drain.ownCause()));
-        } else if (isAborted && now - repeatAt >= 0 && block != null && interruption.interruptsBlock()) {
-            repeatAt = now + Durations.nanos(interruption.cleanupTime());
-            block.interruptAgain();
+        } else if (isAborted && block != null && !block.hasLeft() && now - abortedAt >= Durations.nanos(interruption.firstCleanupTime())) {
+            parent.cancelWithoutWaiting(Objects.requireNonNull(drain.ownCause()));
         }
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -120,11 +121,40 @@ class BlockedSourceTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_read_that_ignores_an_interrupt_gets_another_and_its_end_emits_no_partial_total() {
+    void the_action_of_a_resource_aborts_a_read_that_ignores_interrupts() {
+        for (boolean isOnCaller : List.of(false, true)) {
+            var batch = new Batch();
+            var socket = new Semaphore(0);
+            Pipeline<Integer> results = Pipeline.using(
+                            () -> Context.current().onCancel(_ -> socket.release()),
+                            _ -> source(3, new AtomicInteger(), socket::acquireUninterruptibly))
+                    .batch(2)
+                    .flatMapAll(all -> all)
+                    .parallel(DRAINING, batch::failAtOne);
+
+            Throwable thrown = catchThrowable(isOnCaller ? () -> results.forEachOnCaller(_ -> {}) : results::count);
+
+            assertThat(FanOut.unstarted(thrown)).containsExactly(2);
+        }
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(21));
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void a_read_that_ignores_the_abort_is_cancelled_with_its_stage() {
+        var batch = new Batch();
+        Pipeline<Integer> stubborn = source(2, new AtomicInteger(), () -> {
+            var _ = catchThrowable(BlockedSourceTest::block);
+            block();
+        });
+
+        assertThat(catchThrowable(stubborn.parallel(DRAINING, batch::failAtOne)::count)).cause().isSameAs(batch.quotaError);
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void a_source_that_mistakes_the_interrupt_for_its_end_emits_no_partial_total() {
         var batch = new Batch();
         List<Integer> totals = new ArrayList<>();
         Pipeline<Integer> stubborn = source(2, new AtomicInteger(), () -> {
-            var _ = catchThrowable(BlockedSourceTest::block);
             var _ = catchThrowable(BlockedSourceTest::block);
         });
 

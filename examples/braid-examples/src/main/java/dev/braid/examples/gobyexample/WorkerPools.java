@@ -28,7 +28,8 @@ public final class WorkerPools {
         Channel<String> results = Channel.rendezvous();
         return GO.scope(scope -> {
             for (int i = 0; i < workers; i++) {
-                scope.forkRun(() -> jobs.receiveEach(shirt -> results.send(iron.apply(shirt))));
+                // A worker that fails closes the channel, so that the sender is not left blocked.
+                scope.forkRun(() -> jobs.closeAfter(() -> jobs.receiveEach(shirt -> results.send(iron.apply(shirt)))));
             }
             scope.forkRun(() -> jobs.closeAfter(() -> {
                 for (String shirt : shirts) {

@@ -102,7 +102,7 @@ class FailedProducerTest {
                     rows.send(fetch(id));
                 }
             }));
-            scope.forkRun(() -> publish(rows));
+            scope.forkRun(() -> rows.closeAfter(() -> publish(rows)));
         });
     }
 
