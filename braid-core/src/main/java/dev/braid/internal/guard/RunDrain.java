@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +32,8 @@ public final class RunDrain {
     private final ContextNode application;
     private final IdleRuns idle = new IdleRuns();
 
-    /** The threads that were waiting for the shutdown when it started. */
-    private final Set<Thread> closers;
+    private final Thread closer = Thread.currentThread();
+    private final ExitingThreads exiting;
 
     /** A thread that waits for the shutdown, and a run that needs it. */
     private record BlockedThread(Thread thread, LiveRun run) {}
@@ -54,8 +53,7 @@ public final class RunDrain {
     /** Prepares to wait for the application that got {@code root} from {@link #newRoot}. Called by the thread that closes it. */
     public RunDrain(Context root) {
         this.application = Objects.requireNonNull(ownerOf((ContextNode) root));
-        Stream<Thread> exiting = LiveRuns.all().stream().flatMap(LiveRun::neededThreads).filter(RunDrain::isExiting);
-        this.closers = Stream.concat(Stream.of(Thread.currentThread()), exiting).collect(Collectors.toUnmodifiableSet());
+        this.exiting = new ExitingThreads(LiveRuns.all().stream().flatMap(LiveRun::neededThreads));
     }
 
     /** Waits up to {@code timeout} for the application's own runs, and returns the runs that are still in progress. */
@@ -95,9 +93,8 @@ public final class RunDrain {
                 .toList();
     }
 
-    /** A thread that calls {@code System.exit} after the shutdown has started blocks on a monitor, so only such stacks need to be read. */
     private boolean isCloser(Thread thread) {
-        return closers.contains(thread) || (thread.getState() == Thread.State.BLOCKED && isExiting(thread));
+        return thread == closer || exiting.contains(thread);
     }
 
     private static long countIn(LiveRun run, List<BlockedThread> closing) {
@@ -114,10 +111,5 @@ public final class RunDrain {
             node = node.enclosingContext();
         }
         return node;
-    }
-
-    private static boolean isExiting(Thread thread) {
-        return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName()) && frame.getMethodName().equals("exit"));
     }
 }
