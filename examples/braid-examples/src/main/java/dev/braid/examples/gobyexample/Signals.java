@@ -3,7 +3,6 @@ package dev.braid.examples.gobyexample;
 import static dev.braid.channel.Case.after;
 import static dev.braid.channel.Case.receive;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
@@ -11,7 +10,6 @@ import dev.braid.FanOut;
 import dev.braid.channel.Channel;
 import dev.braid.channel.Receiver;
 import dev.braid.channel.Select;
-import dev.braid.examples.process.GracefulShutdown;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,7 +19,7 @@ import java.util.stream.IntStream;
  * Signals. Go's {@code signal.Notify} delivers signals to a channel, and the program decides how to handle them. On SIGTERM, SIGINT or
  * SIGHUP, a JVM runs its shutdown hooks and exits with status 128 plus the signal number. A hook can close a channel and wait for cleanup,
  * but it cannot identify the signal or prevent the exit. (That requires {@code sun.misc.Signal} from the jdk.unsupported module.) If a
- * {@link FanOut} does the work, let the hook cancel its {@link Context} instead. The fan-out then cancels its tasks and waits for them.
+ * {@link FanOut} does the work, use {@link Context#drainingOnShutdown}. Its hook cancels the context, and waits for the calling thread.
  *
  * <p>A hook must wait for cleanup, because the JVM exits when its hooks return. To change the exit status, a hook can call
  * {@link Runtime#halt}. No hooks run after SIGKILL or {@code halt}.
@@ -31,7 +29,7 @@ import java.util.stream.IntStream;
 public final class Signals {
 
     private static final FanOut STALLS = FanOut.unlimited().withName("stalls");
-    private static final Duration MAX_WAIT = ofMinutes(10);
+    private static final Context.Runner UNTIL_SIGNAL = Context.drainingOnShutdown(Duration.ZERO);
 
     private Signals() {}
 
@@ -70,15 +68,22 @@ public final class Signals {
 
     /** Runs the selected variant until the JVM receives a signal. */
     public static void main(String[] args) throws InterruptedException {
-        Duration pause = ofMillis(500);
-        switch (args.length == 1 ? args[0] : "channel") {
-            case "channel" -> GracefulShutdown.run(MAX_WAIT, () -> {
+        try {
+            serveUntilSignal(args.length == 1 ? args[0] : "channel", ofMillis(500));
+        } catch (CancelledException _) {
+            // A signal is the normal way to stop this program.
+        }
+    }
+
+    private static void serveUntilSignal(String variant, Duration pause) throws InterruptedException {
+        switch (variant) {
+            case "channel" -> UNTIL_SIGNAL.run(() -> {
                 Channel<String> closing = Channel.rendezvous();
                 try (var _ = Context.current().onCancel(_ -> closing.close())) {
                     Context.detached().run(() -> byChannel(closing, pause, System.out::println)); // only the channel stops the loop
                 }
             });
-            case "context" -> GracefulShutdown.run(MAX_WAIT, () -> byContext(Context.current(), 2, pause, System.out::println));
+            case "context" -> UNTIL_SIGNAL.run(() -> byContext(Context.current(), 2, pause, System.out::println));
             default -> {
                 System.err.println("usage: signals channel|context");
                 System.exit(2);

@@ -1,4 +1,4 @@
-/** Stops child processes on cancellation, and drains or cancels work when the JVM shuts down. */
+/** Stops child processes on cancellation, and stops batches and queue consumers without losing work. */
 @NullMarked
 package dev.braid.examples.process;
 
