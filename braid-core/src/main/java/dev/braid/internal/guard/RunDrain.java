@@ -10,8 +10,10 @@ import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LiveRuns;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  *     executor are independent, so the others are still awaited.
  * <li>An {@linkplain IdleRuns idle} call without an owner. Nothing would cancel it.
  * </ul>
+ *
+ * <p>If the JVM is shutting down, the application adopts each {@link ShutdownBlock} without an owner. It waits for the whole block, which
+ * saves its results after its runs have finished. It also cancels the block with its own runs, because the block's context replaces the
+ * base context of injected policies. A block around the application itself is not adopted, because it may be waiting for the application.
  */
 public final class RunDrain {
 
@@ -34,6 +40,9 @@ public final class RunDrain {
 
     private final Thread closer = Thread.currentThread();
     private final ExitingThreads exiting;
+
+    /** The adopted blocks, by their context. */
+    private final Map<ContextNode, ShutdownBlock> blocks;
 
     /** A thread that waits for the shutdown, and a run that needs it. */
     private record BlockedThread(Thread thread, LiveRun run) {}
@@ -53,12 +62,18 @@ public final class RunDrain {
     /** Prepares to wait for the application that got {@code root} from {@link #newRoot}. Called by the thread that closes it. */
     public RunDrain(Context root) {
         this.application = Objects.requireNonNull(ownerOf((ContextNode) root));
-        this.exiting = new ExitingThreads(LiveRuns.all().stream().flatMap(LiveRun::neededThreads));
+        this.blocks = ShutdownBlock.stopping().stream()
+                .filter(block -> ownerOf(block.context()) == null && !application.isWithin(block.context()))
+                .collect(Collectors.toUnmodifiableMap(ShutdownBlock::context, block -> block));
+        this.exiting = new ExitingThreads(Stream.concat(
+                LiveRuns.all().stream().flatMap(LiveRun::neededThreads), blocks.values().stream().map(ShutdownBlock::caller)));
+        blocks.values().forEach(block -> root.onCancel(_ -> block.cancelWithoutWaiting("the application is closing")));
     }
 
-    /** Waits up to {@code timeout} for the application's own runs, and returns the runs that are still in progress. */
+    /** Waits up to {@code timeout} for the application's own runs and blocks, and returns the runs that are still in progress. */
     public List<RunInfo> awaitOwn(Duration timeout) throws InterruptedException {
-        return LiveRuns.describe(LiveRuns.awaitNone(this::own, timeout));
+        LiveRuns.awaitNone(() -> Stream.concat(pendingBlocks(), own().stream()).toList(), timeout);
+        return LiveRuns.describe(own());
     }
 
     /**
@@ -70,6 +85,10 @@ public final class RunDrain {
         List<LiveRun> left = LiveRuns.awaitNone(
                 () -> Stream.concat(own().stream(), unowned().stream().filter(started::contains)).toList(), timeout);
         return LiveRuns.describe(left.stream().filter(started::contains).toList());
+    }
+
+    private Stream<ShutdownBlock> pendingBlocks() {
+        return blocks.values().stream().filter(block -> !block.isFinished() && block.neededThreads().noneMatch(this::isCloser));
     }
 
     private List<LiveRun> own() {
@@ -101,8 +120,16 @@ public final class RunDrain {
         return closing.stream().filter(closer -> run.encloses(closer.run())).map(BlockedThread::thread).distinct().count();
     }
 
-    private static List<LiveRun> ownedBy(@Nullable ContextNode owner) {
-        return LiveRuns.all().stream().filter(run -> ownerOf(run.context()) == owner).toList();
+    private List<LiveRun> ownedBy(@Nullable ContextNode owner) {
+        return LiveRuns.all().stream().filter(run -> ownerOrAdopterOf(run.context()) == owner).toList();
+    }
+
+    private @Nullable ContextNode ownerOrAdopterOf(ContextNode context) {
+        ContextNode owner = ownerOf(context);
+        for (ContextNode node = context; node != null && owner == null; node = node.enclosingContext()) {
+            owner = blocks.containsKey(node) ? application : null;
+        }
+        return owner;
     }
 
     private static @Nullable ContextNode ownerOf(ContextNode context) {

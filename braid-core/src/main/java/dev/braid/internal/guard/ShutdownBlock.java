@@ -12,6 +12,7 @@ import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LiveRuns;
 import dev.braid.internal.text.Durations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,8 +68,17 @@ public final class ShutdownBlock {
         this.graceNanos = graceNanos;
     }
 
+    /** Returns the blocks that have not finished if the JVM is shutting down, and otherwise none. */
+    static List<ShutdownBlock> stopping() {
+        return LIVE.isEmpty() || tryRemove(newThread(() -> {})) ? List.of() : List.copyOf(LIVE.values());
+    }
+
     ContextNode context() {
         return (ContextNode) context;
+    }
+
+    Thread caller() {
+        return caller;
     }
 
     boolean isFinished() {
@@ -81,10 +91,8 @@ public final class ShutdownBlock {
         return Stream.concat(Stream.of(caller), runs.flatMap(LiveRun::neededThreads));
     }
 
-    /** Cancels the block, and runs its {@code onCancel} actions. */
-    void cancel(String detail) {
-        drain();
-        context.cancel(Exceptions.cancelledBy(REASON + ", and " + detail, cause));
+    void cancelWithoutWaiting(String detail) {
+        start(() -> cancel(detail));
     }
 
     // On the calling thread
@@ -181,6 +189,11 @@ public final class ShutdownBlock {
 
     private void cancelAfterGrace() {
         cancel("the grace period is over");
+    }
+
+    private void cancel(String detail) {
+        drain();
+        context.cancel(Exceptions.cancelledBy(REASON + ", and " + detail, cause));
     }
 
     private static @Nullable ShutdownBlock enclosing(ContextNode context) {

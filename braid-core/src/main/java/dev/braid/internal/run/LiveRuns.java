@@ -80,13 +80,13 @@ public final class LiveRuns {
         return describe(awaitNone(() -> all().stream().filter(run -> run.isCalledIn(context)).toList(), timeout));
     }
 
-    /** Waits up to {@code timeout} for {@code pending} to return no runs, and returns its last result. */
-    public static List<LiveRun> awaitNone(Supplier<List<LiveRun>> pending, Duration timeout) throws InterruptedException {
+    /** Waits up to {@code timeout} for {@code pending} to return an empty list, and returns its last result. */
+    public static <T> List<T> awaitNone(Supplier<List<T>> pending, Duration timeout) throws InterruptedException {
         Host host = CurrentContext.host();
         long end = host.nanoTime() + Durations.nanos(timeout);
         long pause = FIRST_PAUSE_NANOS;
         while (true) {
-            List<LiveRun> live = pending.get();
+            List<T> live = pending.get();
             long left = end - host.nanoTime();
             if (live.isEmpty() || left <= 0) {
                 return live;
