@@ -51,6 +51,7 @@ class ShutdownSignalTest {
     private static final int KILLED_BY_SIGTERM = 143;
     private static final String RETURNED = "the block may have left work undone, because the JVM is shutting down";
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private Process program;
 
     @AfterEach
@@ -162,7 +163,8 @@ class ShutdownSignalTest {
                         });
                     });
                 } catch (CancelledException e) {
-                    printSlowly("saving");
+                    Thread.sleep(300); // simulates a slow disk, for longer than the hook takes to notice that the block has finished
+                    IO.println("saving");
                     writer.write(FanOut.unstarted(e).toString());
                 }
             }
@@ -237,7 +239,7 @@ class ShutdownSignalTest {
         static void main(String[] args) throws Exception {
             GRACEFUL.run(() -> {
                 Context block = Context.current();
-                var _ = block.onCancel(cause -> printSlowly(cause.getMessage()));
+                var _ = block.onCancel(cause -> printSlowly(String.valueOf(cause.getMessage())));
                 Runnable exit = () -> {
                     if (args[1].equals("after a signal")) {
                         IO.println("ready");

@@ -44,6 +44,7 @@ class ShutdownBlockTest {
     private static final Context.Runner GRACEFUL = Context.drainingOnShutdown(ofHours(1));
     private static final String MARK = "> ";
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private Process program;
 
     @AfterEach

@@ -48,6 +48,7 @@ class PaymentBatchTest {
     private volatile Stop stop = new Stop(0);
 
     private HttpServer server;
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private Process program;
 
     @TempDir
