@@ -14,6 +14,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcomes;
 import dev.braid.Retry;
+import dev.braid.TaskConsumer;
 import dev.braid.TaskRunnable;
 import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
@@ -306,6 +307,31 @@ class ShutdownSignalTest {
     }
 
     @Test
+    void System_exit_in_a_sibling_task_drains_the_block_and_does_not_wait_for_their_run() throws Exception {
+        start(ExitsInSibling.class);
+
+        assertThat(outputUntilExit(3)).containsExactly("cancelled: false");
+    }
+
+    interface ExitsInSibling {
+
+        static void main() throws Exception {
+            var started = new CountDownLatch(1);
+            FanOut.limit(2).forEach(List.of("exit", "block"), task -> {
+                if (task.equals("exit")) {
+                    started.await();
+                    System.exit(3);
+                }
+                GRACEFUL.run(() -> {
+                    started.countDown();
+                    awaitDrain(Context.current());
+                    printSlowly("cancelled: " + Context.current().isCancelled());
+                });
+            });
+        }
+    }
+
+    @Test
     void System_exit_on_an_unrelated_thread_drains_the_block() throws Exception {
         start(ExitsElsewhere.class);
 
@@ -381,6 +407,46 @@ class ShutdownSignalTest {
         assertThat(outputUntilExit(KILLED_BY_SIGTERM)).satisfiesExactly(
                 line -> assertThat(line).isEqualTo("the other task has finished"),
                 line -> assertThat(line).contains("was drained").endsWith("the JVM is shutting down"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"call", "pipeline"})
+    void a_block_in_a_task_drains_the_run_around_it_even_without_an_outer_block(String form) throws Exception {
+        start(Siblings.class, form);
+        awaitReady();
+
+        terminate();
+
+        assertThat(outputUntilExit(KILLED_BY_SIGTERM)).containsExactly("the other task has finished", RETURNED);
+    }
+
+    interface Siblings {
+
+        static void main(String[] args) {
+            var started = new CountDownLatch(2);
+            Thread.ofVirtual().start(() -> printReadyAfter(started));
+            List<String> tasks = List.of("inner", "other", "unstarted");
+            TaskConsumer<String, RuntimeException> work = task -> {
+                if (task.equals("inner")) {
+                    runUntilShutdown(started);
+                }
+                started.countDown();
+                while (!Context.current().isDraining()) {
+                    Thread.sleep(1); // an interrupt would abort this
+                }
+                IO.println("the " + task + " task has finished");
+            };
+            printThrown(args[0].equals("call")
+                    ? () -> FanOut.limit(2).forEach(tasks, work)
+                    : () -> Pipeline.from(tasks).forEach(FanOut.limit(2), work));
+        }
+
+        private static void runUntilShutdown(CountDownLatch started) throws InterruptedException {
+            GRACEFUL.run(() -> {
+                started.countDown();
+                awaitShutdown();
+            });
+        }
     }
 
     interface Nests {

@@ -6,6 +6,7 @@ import dev.braid.Context;
 import dev.braid.TaskCallable;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.ShutdownNote;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.run.LiveRun;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * run {@code onCancel} actions, which may block.
  *
  * <p>Hooks start in any order. An inner block could therefore finish while the run around it is not draining yet, and its exception would
- * be a failure that interrupts that run's other tasks. To prevent this, nested blocks share one cause, and drain from the outside in.
+ * count as a failure of that run. To prevent this, nested blocks share one cause, and drain from the outside in.
  */
 public final class ShutdownBlock {
 
@@ -42,8 +43,11 @@ public final class ShutdownBlock {
     private final Thread caller = Thread.currentThread();
     private final CancellableContext context = Context.current().withCancel();
     private final @Nullable ShutdownBlock outer = enclosing(context());
-    private final CancelledException cause = outer == null ? new CancelledException(REASON) : outer.cause;
+    private final CancelledException cause = outer == null ? ShutdownNote.newCause(REASON) : outer.cause;
     private final long graceNanos;
+
+    /** The outermost call whose task runs the block, or null. The JVM waits for that call's thread, and so for the other tasks too. */
+    private final @Nullable LiveRun around = LiveRun.outermostCallAround(context());
 
     /** Whether {@code System.exit} keeps the block or its caller from finishing; written by the hook. */
     private volatile boolean isStuck;
@@ -87,8 +91,11 @@ public final class ShutdownBlock {
 
     /** Returns the threads without which the block cannot finish. */
     Stream<Thread> neededThreads() {
-        Stream<LiveRun> runs = LiveRuns.all().stream().filter(run -> run.context().isWithin(context));
-        return Stream.concat(Stream.of(caller), runs.flatMap(LiveRun::neededThreads));
+        return Stream.concat(Stream.of(caller), threadsOfRunsIn(context));
+    }
+
+    private static Stream<Thread> threadsOfRunsIn(Context context) {
+        return LiveRuns.all().stream().filter(run -> run.context().isWithin(context)).flatMap(LiveRun::neededThreads);
     }
 
     void cancelWithoutWaiting(String detail) {
@@ -152,7 +159,7 @@ public final class ShutdownBlock {
         long graceEnd = System.nanoTime() + graceNanos;
         long end = graceEnd + CLEANUP_NANOS;
         start(this::drain);
-        var exiting = new ExitingThreads(neededThreads());
+        var exiting = new ExitingThreads(awaitedThreads());
         Thread canceller = null;
         if (!awaitCaller(graceEnd, exiting)) {
             canceller = start(this::cancelAfterGrace);
@@ -168,12 +175,22 @@ public final class ShutdownBlock {
     /** Returns true as soon as the caller has finished or never can, and false at {@code deadline}. */
     private boolean awaitCaller(long deadline, ExitingThreads exiting) throws InterruptedException {
         for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
-            isStuck = neededThreads().anyMatch(exiting::contains) || (isFinished() && isInStuckBlock());
-            if (isStuck || caller.join(Duration.ofNanos(Math.min(POLL_NANOS, left)))) {
+            boolean isFinished = isFinished();
+            isStuck = (isFinished ? awaitedThreads() : neededThreads()).anyMatch(exiting::contains) || (isFinished && isInStuckBlock());
+            if (isStuck || awaited().join(Duration.ofNanos(Math.min(POLL_NANOS, left)))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private Thread awaited() {
+        return around == null ? caller : around.caller();
+    }
+
+    /** Returns the threads without which the {@link #awaited} thread cannot finish. */
+    private Stream<Thread> awaitedThreads() {
+        return Stream.concat(Stream.of(awaited()), around == null ? neededThreads() : threadsOfRunsIn(around.context()));
     }
 
     private boolean isInStuckBlock() {
