@@ -16,6 +16,7 @@ import dev.braid.test.VirtualTime;
 import dev.braid.test.drain.Ledger.Element;
 import dev.braid.test.drain.Ledger.Result;
 import dev.braid.test.drain.PipelineShape.Option;
+import dev.braid.test.drain.PipelineShape.Place;
 import dev.braid.test.drain.PipelineShape.Sink;
 import dev.braid.test.drain.PipelineShape.Trigger;
 import java.io.IOException;
@@ -61,8 +62,8 @@ final class DrainedPipeline {
         }
         Throwable thrown = catchThrowable(() -> context.run(this::run));
         boolean isCancelled = context.isCancelled();
+        Context.sleep(ofSeconds(1)); // lets the threads outside the pipeline finish, and a gatherer whose stream has failed
         attempts.checkPermits();
-        Context.sleep(ofSeconds(1)); // lets the threads outside the pipeline finish
         if (isCancelled) {
             ledger.checkCancelled(thrown);
         } else {
@@ -182,6 +183,10 @@ final class DrainedPipeline {
     private Element read(int id) {
         if (isAfterDrain()) {
             ledger.takenAfterDrain.add(id);
+        }
+        if (shape.place() == Place.FLAT_MAP) { // which closes its input when an inner pipeline stops
+            Context.runUnchecked(() -> Context.sleep(ofMillis(random.nextInt(3))));
+            return take(id);
         }
         return take(pause(id, 3));
     }

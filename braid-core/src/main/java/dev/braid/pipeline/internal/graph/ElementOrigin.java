@@ -20,9 +20,6 @@ public final class ElementOrigin {
     /** Whether the stage that reads this point is draining, and will emit nothing more; written by a thread of that stage. */
     private volatile boolean hasReaderStopped;
 
-    /** The segment of the stage that opens inner pipelines for the elements at this point, or null; written when it is opened. */
-    private volatile @Nullable Segment expander;
-
     ElementOrigin() {
         this(null, null);
     }
@@ -55,20 +52,6 @@ public final class ElementOrigin {
 
     public void onReaderStopped() {
         hasReaderStopped = true;
-    }
-
-    public void setExpander(Segment segment) {
-        expander = segment;
-    }
-
-    /** Returns whether an inner pipeline may be opened and fail while a source at this point blocks {@code own}, and then wait for it. */
-    public boolean isExpandedOutside(Segment own) {
-        for (ElementOrigin point = this; point != null; point = point.downstream) {
-            if (point.expander != null && point.expander != own) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns whether a drain lets a source at this point continue, because it expands results that can still reach the sink. */

@@ -74,7 +74,7 @@ public final class OpenedPipeline {
         try {
             return run.runAndClose(last, opening.segment(), loop, closer);
         } finally {
-            run.stopTimers();
+            run.deadlocks().end();
         }
     }
 

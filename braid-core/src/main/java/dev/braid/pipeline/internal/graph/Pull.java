@@ -50,6 +50,11 @@ public abstract class Pull implements StageCounters {
         return null;
     }
 
+    /** Removes and returns the batch that this stage was filling when the next stage was cancelled, or returns null. */
+    public @Nullable Object takePartialBatch() {
+        return null;
+    }
+
     /** Releases everything held by this stage and its upstream stages. Called after pulling has stopped for good. Idempotent. */
     public abstract void close(PipelineCloser closing);
 

@@ -1,6 +1,9 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.context.CurrentContext;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -92,6 +95,9 @@ public final class Segment {
 
     /** Whether an action registered with {@link #onBeforeWaiting} has thrown; used only by the segment's thread. */
     private boolean hasSinkFailed;
+
+    /** Whether the segment's thread is reading from a source that may block; written by that thread, and read racily by a drain's timer. */
+    private boolean isReading;
 
     /** Created on demand, if there are {@link #feeds}. */
     private @Nullable SegmentSources sources;
@@ -324,6 +330,29 @@ public final class Segment {
     public void leaveWait() {
         recordEndOfWait();
         deadlocks.leave(this);
+    }
+
+    public void onReadStarted() {
+        isReading = true;
+    }
+
+    public void onReadFinished() {
+        isReading = false;
+    }
+
+    /** Returns whether this segment is known to be waiting only for the reads of sources, so that no stage is working on an element. */
+    boolean waitsForSources() {
+        Set<Segment> seen = new HashSet<>(List.of(this));
+        Deque<Segment> unchecked = new ArrayDeque<>(seen);
+        for (Segment next = unchecked.poll(); next != null; next = unchecked.poll()) {
+            Wait wait = next.lastWaitEndedAt == NOT_YET ? next.lastWait : null;
+            if (wait != null && wait.fullLane() == null && !wait.canProceed().getAsBoolean()) {
+                wait.blockedBy().get().stream().filter(seen::add).forEach(unchecked::add);
+            } else if (!next.isReading) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Records a wait for {@link Backpressure} only. */

@@ -63,7 +63,6 @@ public final class IteratorPull extends BlockingSourcePull {
 
     @Override
     public void close(PipelineCloser closing) {
-        super.close(closing);
         if (opening().isInner() && closing.keepsOpen(opening())) {
             return; // the stream may be the resource of the enclosing using
         }

@@ -4,7 +4,6 @@ import dev.braid.TaskCallable;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
-import dev.braid.internal.stream.AbortableReads;
 import dev.braid.internal.stream.CallerRun;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.LateReader;
@@ -52,9 +51,6 @@ public final class ResourcePull extends Pull {
     private @Nullable Object resource;
     private @Nullable Pull elements;
 
-    /** Runs the {@code onCancel} actions with which the resource aborts a blocked read; null unless a failure can drain the pipeline. */
-    private @Nullable AbortableReads reads;
-
     /** The exception from {@link #openResource}, if any. */
     private @Nullable Throwable failure;
 
@@ -94,10 +90,7 @@ public final class ResourcePull extends Pull {
     }
 
     private Pull open() throws Exception {
-        if (opening.run().drain().expectsFailure()) {
-            reads = new AbortableReads(opening.run().monitor(), opening::isDraining);
-        }
-        Object opened = reads == null ? description.open.call() : reads.context().call(description.open::call);
+        Object opened = description.open.call();
         if (opened == null) {
             throw new NullPointerException("Pipeline.using: the function that opens the resource returned null");
         }
@@ -126,9 +119,6 @@ public final class ResourcePull extends Pull {
     @Override
     public void close(PipelineCloser closing) {
         reader.close();
-        if (reads != null) {
-            reads.close();
-        }
         opening.segment().onStateMayChange();
         if (elements != null) {
             closing.closeAndRelease(elements); // a discard handler may need the resource

@@ -89,6 +89,11 @@ final class BatchBuffer {
         }
     }
 
+    /** Removes and returns the batch so far, or returns null if it is empty. */
+    @Nullable Object takePartial() {
+        return elements.isEmpty() ? null : release();
+    }
+
     private Object release() {
         Object batch = hasTracked ? Ownership.shareInList(elements) : Collections.unmodifiableList(elements);
         if (hasTracked) {

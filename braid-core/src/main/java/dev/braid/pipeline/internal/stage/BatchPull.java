@@ -6,6 +6,7 @@ import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
+import org.jspecify.annotations.Nullable;
 
 /** Collects elements into batches. When the input ends or fails, any partial batch is emitted first. */
 public final class BatchPull extends FusedPull {
@@ -25,6 +26,11 @@ public final class BatchPull extends FusedPull {
     @Override
     public Object next() throws Exception {
         return forward(batch.next(upstream::next));
+    }
+
+    @Override
+    public @Nullable Object takePartialBatch() {
+        return batch.takePartial();
     }
 
     @Override

@@ -49,7 +49,6 @@ public final class FlatMapPull extends FusedPull {
         this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
         this.function = function;
         this.reader = opening.newLateReader();
-        ofInput.setExpander(opening.segment());
     }
 
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {

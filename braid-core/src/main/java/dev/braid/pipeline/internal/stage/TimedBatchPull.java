@@ -10,6 +10,7 @@ import dev.braid.pipeline.internal.graph.PrefetchingPull;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Collects elements into lists. A list is complete when it is full, or when a given time has passed since its first element was added. */
 public final class TimedBatchPull extends PrefetchingPull {
@@ -34,6 +35,11 @@ public final class TimedBatchPull extends PrefetchingPull {
         Host host = CurrentContext.host();
         long due = host.nanoTime() + maxNanos;
         return forward(batch.next(() -> take(due - host.nanoTime())));
+    }
+
+    @Override
+    public @Nullable Object takePartialBatch() {
+        return batch.takePartial();
     }
 
     @Override
