@@ -23,7 +23,7 @@ class IsDrainingTest {
 
     private static void pollUntilDrained() throws InterruptedException {
         while (!Context.current().isDraining()) {
-            FanOut.limit(16).forEach(List.<String>of(), String::length); // an empty page
+            FanOut.limit(16).forEach(List.<String>of(), IO::println); // an empty page
             Context.sleep(ofMillis(300));
         }
     }
