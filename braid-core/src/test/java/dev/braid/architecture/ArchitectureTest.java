@@ -134,7 +134,7 @@ class ArchitectureTest {
                 "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "ResultOwner.track", "Segment.tryRunOnEnd",
-                "ShieldedBlock.run", "UndeliveredResults.add", "WaitQueue.trySelect");
+                "ShieldedBlock.run", "UndeliveredResults.onReturned", "WaitQueue.trySelect");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignaledFailure", "RunTermination.addThrownByCancelled",
                 "RunTermination.logIfOmittedError", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");

@@ -193,7 +193,7 @@ class EqualIdsTest {
             List<Object> undone = new ArrayList<>();
 
             Pipeline.of(7000L, 7001L, 7002L, 7000L)
-                    .parallel(undoing(undone).withLimit(1), id -> {
+                    .parallel(FanOut.limit(1).closingDiscarded(Long.class, undone::add), id -> {
                         Context.sleep(ofMillis(id - 6999));
                         return upsert(id);
                     })
@@ -222,8 +222,9 @@ class EqualIdsTest {
     void invokeAny_discards_a_pooled_object_if_a_loser_borrows_it_after_the_winner_has_finished() throws Exception {
         List<Object> released = new CopyOnWriteArrayList<>();
         var pooled = new Connection("db");
+        FanOut policy = FanOut.limit(4).closingDiscarded(Object.class, released::add);
 
-        assertThat(invokeAnyWithLateLoser(undoing(released), pooled, pooled)).isSameAs(pooled);
+        assertThat(invokeAnyWithLateLoser(policy, pooled, pooled)).isSameAs(pooled);
 
         assertThat(released).containsExactly(pooled);
     }
@@ -292,18 +293,27 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_by_key_neither_retains_long_strings_nor_discards_their_duplicates() throws InterruptedException {
+    void distinct_by_key_remembers_only_the_keys_of_writes_beyond_the_window() throws InterruptedException {
         List<Object> undone = new ArrayList<>();
-        List<WeakReference<String>> documents = new ArrayList<>();
+        List<WeakReference<Connection>> seen = new ArrayList<>();
+        FanOut policy = FanOut.limit(1).handlingDiscarded(Connection.class, Connection::host, undone::add);
+        var lastReturned = new CountDownLatch(1);
 
-        Pipeline.of("a", "b", "a", "c")
-                .parallel(undoing(undone), letter -> letter.repeat(1_000))
-                .distinct(document -> document.charAt(0))
-                .forEach(document -> {
-                    documents.add(new WeakReference<>(document));
-                    if (document.startsWith("c")) {
+        Pipeline.of("a", "b", "c", "d", "e", "f", "a")
+                .parallel(policy, host -> {
+                    if (host.equals("a") && !seen.isEmpty()) {
+                        lastReturned.countDown();
+                    }
+                    return new Connection(host);
+                })
+                .distinct(Connection::host)
+                .take(6)
+                .forEach(connection -> {
+                    seen.add(new WeakReference<>(connection));
+                    if (seen.size() == 6) {
+                        lastReturned.await();
                         System.gc();
-                        assertThat(documents.get(1).get()).isNull();
+                        assertThat(seen.get(1).get()).isNull();
                     }
                 });
 

@@ -406,7 +406,7 @@ class LateResultOwnershipTest {
     }
 
     @VirtualTimeTest(schedules = 1)
-    void an_endless_scope_remembers_fewer_long_strings() throws Exception {
+    void an_endless_scope_remembers_long_strings_like_short_ones() throws Exception {
         List<Object> undone = new CopyOnWriteArrayList<>();
         String page = "x".repeat(1 << 17);
 
@@ -415,7 +415,7 @@ class LateResultOwnershipTest {
             assertThat(takeAll(scope, List.of(0, 9), id -> after(LATE, id + page))).isEmpty();
         });
 
-        assertThat(undone).extracting(text -> text.toString().charAt(0)).containsExactly('0');
+        assertThat(undone).isEmpty();
     }
 
     @VirtualTimeTest(schedules = 20)

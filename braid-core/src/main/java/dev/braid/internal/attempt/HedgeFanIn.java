@@ -5,6 +5,7 @@ import dev.braid.CancelledException;
 import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.CurrentTask;
 import java.util.ArrayList;
@@ -129,8 +130,8 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
         return value;
     }
 
-    /** Returns the slower attempt's result if both attempts succeeded with different results, and null otherwise. */
-    synchronized @Nullable Object slowerResult() {
-        return ResultIds.areSame(slowerValue, value) ? null : slowerValue;
+    /** Returns the slower attempt's result if both attempts succeeded, unless releasing it would release the winner's result too. */
+    synchronized @Nullable Object slowerResult(DiscardHandler handler) {
+        return handler.undoes(slowerValue) || !ResultIds.areSame(slowerValue, value) ? slowerValue : null;
     }
 }

@@ -3,7 +3,6 @@ package dev.braid.internal.executor;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.plan.DiscardHandler;
-import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.TaskWorker;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,11 +50,11 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     @Override
     void succeed(@Nullable Object value) {
         if (!future.succeed(value)) {
-            LateResults shared = sharedLateResults();
-            if (shared != null) {
-                shared.onDelivered(value);
+            if (future instanceof Invocation<?>.InvokedFuture invoked) {
+                invoked.discard(value, discardHandler());
+            } else {
+                discardHandler().discard(value);
             }
-            discardHandler().discard(value);
         }
     }
 
@@ -64,8 +63,9 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
         return future.discardHandler(super.discardHandler());
     }
 
-    @Nullable LateResults sharedLateResults() {
-        return future instanceof Invocation<?>.InvokedFuture invoked ? invoked.lateResults : null;
+    @Override
+    Invocation<?>.@Nullable InvokedFuture invokedFuture() {
+        return future instanceof Invocation<?>.InvokedFuture invoked ? invoked : null;
     }
 
     @Override
@@ -79,6 +79,9 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
 
     @Override
     void fail(Throwable thrown) {
+        if (future instanceof Invocation<?>.InvokedFuture invoked && invoked.claim != null) {
+            invoked.claim.withdraw(); // a propagator has failed after the task returned, and has had the result discarded
+        }
         future.fail(thrown);
         if (future.isCancelled()) {
             Failures.logErrors(policy.label(), List.of(thrown), null); // a cancelled future cannot report errors from the task's cleanup

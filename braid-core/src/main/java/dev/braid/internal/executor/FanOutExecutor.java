@@ -3,7 +3,9 @@ package dev.braid.internal.executor;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextPropagators;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.RunPlan;
+import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The executor of a policy. All methods that submit a task delegate to {@code execute}, which applies the policy. */
@@ -22,6 +25,9 @@ public final class FanOutExecutor extends AbstractExecutorService {
 
     private final TaskPolicy policy;
     private final SubmissionGate gate;
+
+    /** The first refusal that came too late to fail its invocation; written by a task's thread, and thrown by {@link #close}. */
+    private final AtomicReference<@Nullable IllegalStateException> refusal = new AtomicReference<>();
 
     public FanOutExecutor(RunPlan policy) {
         this.policy = new TaskPolicy(policy);
@@ -179,6 +185,16 @@ public final class FanOutExecutor extends AbstractExecutorService {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+        IllegalStateException unreported = refusal.getAndSet(null);
+        if (unreported != null) {
+            throw unreported;
+        }
+    }
+
+    /** Reports a write that an invocation has left in place after it returned. Also logs it, because the executor may never be closed. */
+    void onRefused(IllegalStateException exception) {
+        refusal.compareAndSet(null, exception);
+        BraidLog.log(Level.ERROR, policy.label() + "'s executor did not undo the result of a cancelled task", exception);
     }
 
     @Override

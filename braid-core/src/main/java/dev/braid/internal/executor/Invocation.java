@@ -3,7 +3,9 @@ package dev.braid.internal.executor;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
-import dev.braid.internal.run.LateResults;
+import dev.braid.internal.run.UndeliveredResults;
+import dev.braid.internal.run.Writes;
+import dev.braid.internal.run.Writes.WriteClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,8 +35,8 @@ final class Invocation<V extends @Nullable Object> {
     private final List<Future<V>> futures;
     private final BlockingQueue<Future<V>> ended = new LinkedBlockingQueue<>();
 
-    /** Shared by all tasks, because one may return late what another returns in time. Null if none can need discarding. */
-    private final @Nullable LateResults late;
+    /** Shared by all tasks, because one may return late what another returns in time. */
+    private final UndeliveredResults results;
 
     /** The time at which the call times out, if it has a timeout. */
     private final long due;
@@ -56,7 +58,8 @@ final class Invocation<V extends @Nullable Object> {
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
         this.executor = executor;
         this.policy = policy;
-        this.late = LateResults.of(policy.policy);
+        DiscardHandler handler = policy.discardHandler();
+        this.results = handler == DiscardHandler.NONE ? UndeliveredResults.NONE : UndeliveredResults.of(handler, new Writes(Long.MAX_VALUE));
         this.timed = nanos != NO_LIMIT;
         this.due = System.nanoTime() + Math.max(0, nanos); // with a negative timeout, the time left could overflow
         this.futures = new ArrayList<>(tasks.size());
@@ -67,7 +70,8 @@ final class Invocation<V extends @Nullable Object> {
 
     final class InvokedFuture extends TaskFuture<V> {
 
-        final @Nullable LateResults lateResults = late;
+        /** Null unless the result has an undo action. The task's thread writes this field before it completes the future. */
+        @Nullable WriteClaim claim;
 
         InvokedFuture(Callable<V> task) {
             super(task, task, policy);
@@ -85,9 +89,23 @@ final class Invocation<V extends @Nullable Object> {
 
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
-            // Do not discard a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
+            // Do not release a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
             // other object may be pooled: the caller may have released the object, and this task may then have acquired it.
-            return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
+            return ofPolicy.except(result -> !ofPolicy.undoes(result) && ResultIds.isComparedByValue(result) && result.equals(returned));
+        }
+
+        UndeliveredResults resultsOfTask(DiscardHandler handler) {
+            return results == UndeliveredResults.NONE ? results : results.forTask(handler);
+        }
+
+        /** Discards the task's result, which was returned in time. */
+        void discard(@Nullable Object result, DiscardHandler handler) {
+            if (claim != null) {
+                claim.drop();
+            } else if (results != UndeliveredResults.NONE) {
+                results.onLeaving(result);
+                handler.discard(result);
+            }
         }
 
         boolean hasLostRace() {
@@ -125,13 +143,14 @@ final class Invocation<V extends @Nullable Object> {
                     break;
                 }
             }
+            deliver(futures);
             complete = true;
             return futures;
         } finally {
             if (!complete) {
                 cancelAllExcept(null);
             }
-            leaveLateResults();
+            leave();
         }
     }
 
@@ -140,8 +159,8 @@ final class Invocation<V extends @Nullable Object> {
         if (futures.isEmpty()) {
             throw new IllegalArgumentException("invokeAny: at least one task is required");
         }
-        if (late != null) {
-            late.markAsRace();
+        if (results != UndeliveredResults.NONE) {
+            results.markAsRace();
         }
         try {
             ExecutionException failure = null;
@@ -155,39 +174,67 @@ final class Invocation<V extends @Nullable Object> {
                 if (next == null) {
                     throw new TimeoutException();
                 }
+                V result;
                 try {
-                    V result = next.get();
-                    winner = next;
-                    returned = result;
-                    return result;
+                    result = next.get();
                 } catch (ExecutionException e) {
                     failure = e;
+                    continue;
                 } catch (CancellationException e) { // cancelled by shutdownNow
                     failure = new ExecutionException(e);
+                    continue;
                 }
+                try {
+                    deliver(List.of(next));
+                } catch (IllegalStateException refusal) {
+                    throw new ExecutionException(refusal);
+                }
+                winner = next;
+                returned = result;
+                return result;
             }
             throw Objects.requireNonNull(failure);
         } finally {
             cancelAllExcept(winner);
-            leaveLateResults();
+            leave();
         }
     }
 
-    private void leaveLateResults() {
-        if (late != null) {
-            futures.stream().filter(future -> future.state() == Future.State.SUCCESS).map(Future::resultNow).forEach(late::onDelivered);
-            late.leave();
+    /** Delivers the writes of these futures, or throws if that is refused. The other tasks may still be running. */
+    private void deliver(List<Future<V>> delivered) {
+        if (policy.discardHandler().undoes()) {
+            List<WriteClaim> claims = new ArrayList<>();
+            for (Future<V> future : delivered) {
+                if (future.state() == Future.State.SUCCESS && future instanceof Invocation<?>.InvokedFuture own && own.claim != null) {
+                    own.claim.promise();
+                    claims.add(own.claim);
+                }
+            }
+            results.writes().checkPromised();
+            results.writes().throwIfRefused();
+            results.writes().onRefusal(executor::onRefused);
+            claims.forEach(WriteClaim::deliver);
+        }
+    }
+
+    private void leave() {
+        if (results != UndeliveredResults.NONE) {
+            futures.stream().filter(future -> future.state() == Future.State.SUCCESS).map(Future::resultNow).forEach(results::onLeaving);
+            results.discardRest();
         }
     }
 
     /** Cancels all tasks other than {@code except}, and discards their results. */
     private void cancelAllExcept(@Nullable Future<V> except) {
+        if (results != UndeliveredResults.NONE) {
+            results.writes().stopDelivering();
+        }
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {
-                if (late != null && future.resultNow() != returned) {
-                    late.onDelivered(future.resultNow());
+                var loser = (Invocation<?>.InvokedFuture) future;
+                if (loser.claim != null || !ResultIds.areSame(future.resultNow(), returned)) {
+                    loser.discard(future.resultNow(), policy.discardHandler());
                 }
-                policy.discardHandler().except(result -> ResultIds.areSame(result, returned)).discard(future.resultNow());
             }
         }
     }

@@ -137,6 +137,11 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     abstract @Nullable Object call(TaskWorker runner) throws Exception;
 
+    /** Returns the task's future if it belongs to {@code invokeAll} or {@code invokeAny}, and otherwise null. */
+    Invocation<?>.@Nullable InvokedFuture invokedFuture() {
+        return null;
+    }
+
     /** Returns the handler for this task's undelivered results. */
     DiscardHandler discardHandler() {
         return policy.discardHandler().with(callerState());

@@ -12,7 +12,6 @@ import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.CurrentTask;
-import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.NestedRunWait;
 import dev.braid.internal.run.PartTask;
@@ -20,7 +19,9 @@ import dev.braid.internal.run.RunRole;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.run.Wrapper;
+import dev.braid.internal.run.Writes.WriteClaim;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ final class PartCall<R extends @Nullable Object> {
 
     /** Written by the nested run's thread, and read after the part has finished. */
     private int attempts;
+
+    /** Null unless the part has a result with an undo action. Used by the fork's thread. */
+    private @Nullable WriteClaim claim;
 
     private record Task(PartFork<?> part) implements PartTask, Wrapper {
 
@@ -66,10 +70,14 @@ final class PartCall<R extends @Nullable Object> {
         return plan.discardHandler();
     }
 
+    Optional<WriteClaim> claim() {
+        return Optional.ofNullable(claim);
+    }
+
     /** Runs the attempts of {@code call}. Called by the part's fork. */
-    R run(TaskCallable<? extends R, ?> call) throws InterruptedException {
+    R run(TaskCallable<? extends R, ?> call, UndeliveredResults ofPage) throws InterruptedException {
         TaskWorker worker = CurrentTask.requireWorker();
-        UndeliveredResults results = UndeliveredResults.of(plan, LateResults.of(plan));
+        UndeliveredResults results = ofPage.forPart(plan);
         boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {
             ContextNode parent = worker.context();
@@ -82,10 +90,12 @@ final class PartCall<R extends @Nullable Object> {
             run.startAndFinish();
             // A result that has passed the late check is kept (P6), as it would be without a nested run.
             R result = fanIn.hasResult() && run.context().isCancelled() ? fanIn.result() : run.resultWithoutCallSite();
-            results.release();
+            claim = results.takeClaim(result);
+            results.keepRest();
             return result;
         } finally {
             worker.attempt().setWait(null);
+            results.discardLateObjects();
             results.discardRest();
             if (shielded) {
                 worker.unshield();

@@ -111,7 +111,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (own != null && own.discardHandler() != DiscardHandler.NONE) {
             scope.trackResults();
         }
-        scope.<String, R>fork(method, name, own == null ? _ -> call.call() : _ -> own.run(call), this);
+        scope.<String, R>fork(method, name, own == null ? _ -> call.call() : _ -> own.run(call, scope.results()), this);
     }
 
     /** Runs all attempts of the part's fork, on the thread of {@code worker}. {@code ofPage} applies the policy of the whole call. */
@@ -138,9 +138,14 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     private @Nullable Object runOnce(TaskWorker worker, Object fork, PartCall<R> own) throws Exception {
         worker.attempt().begin(1); // the worker's previous task may have been retried
-        Object result = ((ForkTask<?, ?>) fork).run();
-        scope.results().add(result, own.discardHandler());
+        var task = (ForkTask<?, ?>) fork;
+        Object result = task.run();
+        own.claim().ifPresentOrElse(task::setClaim, () -> scope.results().addToRelease(result, own.discardHandler()));
         return result;
+    }
+
+    DiscardHandler discardHandler() {
+        return ownPolicy == null ? scope.results().handler() : ownPolicy.discardHandler();
     }
 
     /** Cancels the part if it is optional and has not finished. */

@@ -46,7 +46,7 @@ public final class PartsRun implements Parts {
                 .with(policy.failures().withDrainOnly().withPartialOnDeadline())
                 .with(TaskNames.VERBATIM)
                 .withCostsOf(fork -> PartFork.of((ForkTask<?, ?>) fork).borrower());
-        var scope = new ScopeRun<Exception>("parts", plan, PartsRun::asParts);
+        var scope = new ScopeRun<Exception>("parts", plan, Long.MAX_VALUE, PartsRun::asParts);
         var run = new PartsRun(scope, plan);
         try {
             return scope.<R>call(_ -> run.<R>runBlock(block));
@@ -71,7 +71,7 @@ public final class PartsRun implements Parts {
         try {
             requireAll();
         } catch (Throwable thrown) {
-            scope.results().add(result); // the caller will not receive the result, so it must be discarded
+            scope.results().addResultOfBlock(result); // the caller will not receive the result, so it must be discarded
             throw thrown;
         }
         if (plan.hasObservers()) {

@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,16 @@ public final class DiscardHandler {
     /** The state of the caller on whose behalf the actions run. A handler that combines others starts without any. */
     private final CapturedState state;
 
-    private record Rule(Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action, Effect effect) {}
+    /** {@code key} is null unless the user has given an undo action a key function. */
+    private record Rule(
+            Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action, Effect effect, @Nullable KeyFunction key) {
+
+        Rule except(Predicate<Object> exempt) {
+            return new Rule(type, applies.and(exempt.negate()), action, effect, key);
+        }
+    }
+
+    private interface KeyFunction extends Function<Object, @Nullable Object> {}
 
     private enum Effect { RELEASE, UNDO }
 
@@ -53,19 +63,25 @@ public final class DiscardHandler {
     }
 
     <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action) {
-        return with(type, action, Effect.UNDO);
-    }
-
-    <R> DiscardHandler withRelease(Class<R> type, TaskConsumer<? super R, ?> action) {
-        return with(type, action, Effect.RELEASE);
+        return with(type, action, Effect.UNDO, null);
     }
 
     @SuppressWarnings("unchecked") // called only with results of this type
-    private <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action, Effect effect) {
+    <R> DiscardHandler with(Class<R> type, Function<? super R, ? extends @Nullable Object> key, TaskConsumer<? super R, ?> action) {
+        Objects.requireNonNull(key, "key");
+        return with(type, action, Effect.UNDO, result -> key.apply((R) result));
+    }
+
+    <R> DiscardHandler withRelease(Class<R> type, TaskConsumer<? super R, ?> action) {
+        return with(type, action, Effect.RELEASE, null);
+    }
+
+    @SuppressWarnings("unchecked") // called only with results of this type
+    private <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action, Effect effect, @Nullable KeyFunction key) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(action, "action");
         List<Rule> all = new ArrayList<>(rules);
-        all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action, effect));
+        all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action, effect, key));
         return new DiscardHandler(objects, List.copyOf(all), state);
     }
 
@@ -99,10 +115,7 @@ public final class DiscardHandler {
 
     /** Returns a handler that has no action for the results that {@code exempt} accepts. */
     public DiscardHandler except(Predicate<Object> exempt) {
-        return this == NONE
-                ? this
-                : ofRules(rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action, rule.effect)))
-                        .with(state);
+        return this == NONE ? this : ofRules(rules.stream().map(rule -> rule.except(exempt))).with(state);
     }
 
     /** Returns whether the policy uses {@link dev.braid.FanOut#closingDiscarded()}. */
@@ -120,14 +133,42 @@ public final class DiscardHandler {
         return rules.containsAll(other.rules);
     }
 
+    /** Returns whether the action for this result undoes it, rather than releasing it. */
+    public boolean undoes(@Nullable Object value) {
+        return undoActionOf(value) != null;
+    }
+
+    /** Returns the undo action for a result, to be compared by identity; null if the result is released or not handled. */
+    public @Nullable Object undoActionOf(@Nullable Object value) {
+        Rule rule = ruleOf(value);
+        return rule != null && rule.effect == Effect.UNDO ? rule.action : null;
+    }
+
+    /** Returns the key of the write that a result stands for, or null if it has none. An ID is its own key. May call user code. */
+    public @Nullable Object keyOf(Object value) {
+        Rule rule = ruleOf(value);
+        KeyFunction function = rule == null ? null : rule.key;
+        if (function == null) {
+            return ResultIds.isComparedByValue(value) ? value : null;
+        }
+        Object key = state.<@Nullable Object>call(() -> function.apply(value));
+        ArrayKeys.refuse(key);
+        return key;
+    }
+
     /** Returns the action for a result; null if there is none. */
-    private @Nullable TaskConsumer<Object, ?> action(@Nullable Object value) {
+    public @Nullable TaskConsumer<Object, ?> action(@Nullable Object value) {
+        Rule rule = ruleOf(value);
+        return rule != null ? rule.action : closes && value != null ? closeAction(value) : null;
+    }
+
+    private @Nullable Rule ruleOf(@Nullable Object value) {
         for (Rule rule : rules) {
             if (value != null && rule.type.isInstance(value) && rule.applies.test(value)) {
-                return rule.action;
+                return rule;
             }
         }
-        return closes && value != null ? closeAction(value) : null;
+        return null;
     }
 
     /**

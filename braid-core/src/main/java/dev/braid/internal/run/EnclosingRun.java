@@ -43,6 +43,9 @@ public interface EnclosingRun {
     /** Cancels a worker's task, provided that the worker is still in the given epoch. */
     void cancelTask(Worker worker, long epoch);
 
+    /** Fails the run, even if it tolerates failed tasks. */
+    void fail(Throwable thrown);
+
     /** Records a failure from a cancelled task's cleanup, so that the run's caller receives it. */
     void addThrownByCancelled(Throwable thrown);
 

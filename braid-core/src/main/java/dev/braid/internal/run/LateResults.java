@@ -3,7 +3,6 @@ package dev.braid.internal.run;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
-import dev.braid.internal.plan.RunPlan;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -12,30 +11,23 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Discards each late result of one call once, unless a task has returned the same object or an equal ID in time.
+ * Releases each late result of one call once, unless a task has returned the same object or an equal ID in time. Results that have an undo
+ * action are left to {@link Writes}.
  *
  * <p>An object is forgotten once the caller has received it, because the caller may return it to a pool, from which a later task takes it
  * again. IDs are remembered, and late ones are held, until the call finishes. However, the input of a stream or collector may be endless,
  * so those forms treat IDs like other objects.
  */
-public final class LateResults implements LateResultOwner {
-
-    /** Bounds the memory of a scope that runs for as long as its application. */
-    private static final int MAX_RETRIEVED_IDS = 8_192;
-
-    /** A string counts as one more ID for every this many characters. */
-    private static final int CHARS_PER_ID = 128;
+final class LateResults {
 
     /** What has become of a result. {@code heldFor} is the handler that a late result is waiting for, and null for any other result. */
     private record Fate(@Nullable DiscardHandler heldFor) {
         static final Fate RETURNED_IN_TIME = new Fate(null);
     }
 
-    private final DiscardHandler handler;
     private final Map<Object, Fate> ids = new ConcurrentHashMap<>();
     private final Map<@Nullable Object, Fate> objects = Collections.synchronizedMap(new IdentityHashMap<>());
 
@@ -46,52 +38,24 @@ public final class LateResults implements LateResultOwner {
     @GuardedBy("this")
     private final Deque<Object> retrievedIds = new ArrayDeque<>(0);
 
-    @GuardedBy("this")
-    private long retrievedWeight;
-
-    /** Counts the creator and the tasks that have {@linkplain #enter entered}, until they {@linkplain #leave leave}. */
-    private final AtomicInteger users = new AtomicInteger(1);
-
-    /** Whether a result that is discarded early could turn out to be the winner's; set before any task is submitted. */
-    private boolean isRace;
-
-    private LateResults(RunPlan plan) {
-        this.handler = plan.discardHandler();
+    /** Called when a task returns {@code result} in time. */
+    void onReturned(Object result) {
+        (isRememberedId(result) ? ids : objects).put(result, Fate.RETURNED_IN_TIME);
     }
 
-    /** Returns an instance for one call, or null if the call has no late results to discard. */
-    public static @Nullable LateResults of(RunPlan plan) {
-        return plan.discardsLateResults() ? new LateResults(plan) : null;
-    }
-
-    public void markAsRace() {
-        isRace = true;
-    }
-
-    @Override
-    public void onReturned(@Nullable Object result) {
-        if (result != null && handler.handles(result)) {
-            (isRememberedId(result) ? ids : objects).put(result, Fate.RETURNED_IN_TIME);
-        }
-    }
-
-    @Override
-    public void hold(Object task, Object late) {
-        (isRememberedId(late) ? ids : objects).putIfAbsent(late, new Fate(handlerOf(task)));
+    /** Releases a late result when the call finishes. */
+    void hold(Object late, DiscardHandler handler) {
+        (isRememberedId(late) ? ids : objects).putIfAbsent(late, new Fate(handler));
         recent.add(late);
     }
 
-    @Override
-    public void discard(Object task, Object late) {
-        if (isRace || isRememberedId(late)) {
-            hold(task, late);
+    /** Releases a late result now if possible. */
+    void discard(Object late, DiscardHandler handler) {
+        if (isRememberedId(late)) {
+            hold(late, handler);
         } else if (!objects.containsKey(late)) {
-            handlerOf(task).discard(late);
+            handler.discard(late);
         }
-    }
-
-    private DiscardHandler handlerOf(Object task) {
-        return task instanceof ForkedTask fork ? handler.with(fork.callerState()) : handler;
     }
 
     private static boolean isRememberedId(Object result) {
@@ -99,29 +63,22 @@ public final class LateResults implements LateResultOwner {
     }
 
     /** Called before a result that was returned in time is delivered or discarded. Either way, it may then return to a pool. */
-    public void onDelivered(@Nullable Object result) {
+    void onDelivered(@Nullable Object result) {
         objects.remove(result, Fate.RETURNED_IN_TIME);
     }
 
     /** Called when a result is retrieved from its fork. */
-    public synchronized void onRetrieved(Object result) {
-        if (ResultIds.isComparedByValue(result) && handler.handles(result)) {
+    synchronized void onRetrieved(Object result) {
+        if (ResultIds.isComparedByValue(result) && ids.containsKey(result)) {
             retrievedIds.add(result);
-            retrievedWeight += weightOf(result);
-            while (retrievedWeight > MAX_RETRIEVED_IDS) {
-                Object oldest = retrievedIds.remove();
-                retrievedWeight -= weightOf(oldest);
-                ids.remove(oldest, Fate.RETURNED_IN_TIME);
+            if (retrievedIds.size() > UndeliveredResults.IDS_OF_SCOPE) {
+                ids.remove(retrievedIds.remove(), Fate.RETURNED_IN_TIME);
             }
         }
     }
 
-    private static int weightOf(Object id) {
-        return id instanceof String text ? 1 + text.length() / CHARS_PER_ID : 1;
-    }
-
     /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */
-    public void discardObjects() {
+    void discardObjects() {
         for (Object late = recent.poll(); late != null; late = recent.poll()) {
             discardIfHeld(objects, late);
         }
@@ -134,17 +91,9 @@ public final class LateResults implements LateResultOwner {
         }
     }
 
-    /** Registers an executor's task, which may outlive its caller. */
-    public LateResults enter() {
-        users.incrementAndGet();
-        return this;
-    }
-
-    /** Called by the creator and by each task that has entered. The last of them discards all held results. */
-    public void leave() {
-        if (users.decrementAndGet() == 0) {
-            discardObjects();
-            ids.keySet().forEach(id -> discardIfHeld(ids, id));
-        }
+    /** Discards all held results. */
+    void discardAll() {
+        discardObjects();
+        ids.keySet().forEach(id -> discardIfHeld(ids, id));
     }
 }

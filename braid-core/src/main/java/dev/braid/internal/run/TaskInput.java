@@ -81,7 +81,12 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
     /** Returns a copy of this input that runs {@code first} before closing the stream. {@code first} must not throw. */
     public TaskInput<T> closingFirst(Runnable first) {
         return new TaskInput<>(source, () -> {
-            first.run();
+            try {
+                first.run();
+            } catch (Throwable thrown) {
+                closeAfter(thrown);
+                throw thrown;
+            }
             closing.run();
         });
     }

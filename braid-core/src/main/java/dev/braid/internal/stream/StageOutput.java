@@ -21,7 +21,7 @@ public record StageOutput(StageDelivery delivery, ResultTracking results, NullRe
     public interface ResultTracking extends LateResultOwner {
 
         /** Called once, before the first task. Returns the handler for the stage's discarded results. */
-        DiscardHandler start(CapturedState state);
+        DiscardHandler start(CapturedState state, long window);
 
         /** Returns the element that represents the result of a task. */
         Object onSucceeded(Object task, Object result);

@@ -16,6 +16,7 @@ import dev.braid.Propagator;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -330,14 +331,40 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void count_defers_closing_a_shared_result_when_closingDiscarded_is_set_only_on_another_stage() {
+    void count_does_not_close_a_result_when_closingDiscarded_is_set_only_on_an_earlier_stage() {
         inManySchedules(_ -> {
             var calls = new Calls();
             Connection report = calls.open("report");
 
             producing(PLAIN.closingDiscarded(), "a", "b").parallel(PLAIN, _ -> report).peek(_ -> calls.all.add("write")).count();
 
-            assertThat(calls.all).containsExactly("write", "write", "close creport");
+            assertThat(calls.all).containsExactly("write", "write");
+        });
+    }
+
+    @Test
+    void P8_count_does_not_keep_a_result_when_closingDiscarded_is_set_only_on_an_earlier_stage() throws InterruptedException {
+        List<WeakReference<Object>> seen = new ArrayList<>();
+
+        Pipeline.range(0, 100).parallel(PLAIN.closingDiscarded(), id -> id).parallel(PLAIN, _ -> new StringWriter()).peek(each -> {
+            seen.add(new WeakReference<>(each));
+            if (seen.size() == 100) {
+                System.gc();
+                assertThat(seen.subList(1, 90)).allMatch(result -> result.refersTo(null));
+            }
+        }).count();
+
+        assertThat(seen).hasSize(100);
+    }
+
+    @Test
+    void count_closes_a_result_that_a_stage_with_closingDiscarded_has_passed_on() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            producing(PLAIN, calls.open(1)).parallel(PLAIN.closingDiscarded(), connection -> connection).count();
+
+            assertThat(calls.all).containsExactly("close c1");
         });
     }
 
@@ -382,7 +409,7 @@ class DiscardHandlersTest {
             Queue<Object> pool = new ArrayDeque<>(List.of(new Object()));
 
             Pipeline.of(0, 1)
-                    .parallel(PLAIN.handlingDiscarded(Object.class, pool::add), delay -> {
+                    .parallel(PLAIN.closingDiscarded(Object.class, pool::add), delay -> {
                         sleep(delay);
                         return pool.remove();
                     })

@@ -21,6 +21,8 @@ final class Ledger {
     /** The placeholder that a function emits after it has consumed a result. */
     static final String USED = "used";
 
+    private static final String ROW = "row ";
+
     private final Kind kind;
     private final Map<Key, Row> rows = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
@@ -34,6 +36,11 @@ final class Ledger {
 
         /** IDs small enough for the JDK's box cache. Equal IDs are then the same object, even if one of them is a source element. */
         SMALL_IDS,
+        STRINGS,
+        RECORDS,
+
+        /** Objects that are all equal, and whose keys differ. */
+        KEYS,
         RELEASED_OBJECTS,
         RELEASED_IDS,
         RELEASED_BY_UNDER,
@@ -41,11 +48,26 @@ final class Ledger {
 
         /** Returns whether the handler undoes a result, rather than releasing it. */
         boolean undoes() {
-            return this == OBJECTS || this == LARGE_IDS || this == SMALL_IDS;
+            return compareTo(RELEASED_OBJECTS) < 0;
         }
     }
 
     private record Key(int table, long id) {}
+
+    private record RowId(long id) {}
+
+    private record Hold(long id) {
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Hold;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
 
     private final class Row implements AutoCloseable {
 
@@ -89,6 +111,9 @@ final class Ledger {
             return switch (kind) {
                 case OBJECTS -> policy.handlingDiscarded(Row.class, this::undo);
                 case LARGE_IDS, SMALL_IDS -> policy.handlingDiscarded(Long.class, this::undo);
+                case STRINGS -> policy.handlingDiscarded(String.class, this::undo);
+                case RECORDS -> policy.handlingDiscarded(RowId.class, this::undo);
+                case KEYS -> policy.handlingDiscarded(Hold.class, Hold::id, this::undo);
                 case RELEASED_OBJECTS -> policy.closingDiscarded(Row.class, this::undo);
                 case RELEASED_IDS -> policy.closingDiscarded(Long.class, this::undo);
                 case RELEASED_BY_UNDER, CLOSED_BY_ANOTHER_STAGE -> policy;
@@ -99,13 +124,19 @@ final class Ledger {
             synchronized (Ledger.this) {
                 var row = new Row(new Key(table, firstId() + ++sizes[table]), this);
                 rows.put(row.key, row);
-                return kind == Kind.LARGE_IDS || kind == Kind.SMALL_IDS || kind == Kind.RELEASED_IDS ? (Object) row.key.id : row;
+                return switch (kind) {
+                    case LARGE_IDS, SMALL_IDS, RELEASED_IDS -> row.key.id;
+                    case STRINGS -> ROW + row.key.id;
+                    case RECORDS -> new RowId(row.key.id);
+                    case KEYS -> new Hold(row.key.id);
+                    default -> row;
+                };
             }
         }
 
         private void undo(Object result) {
             synchronized (Ledger.this) {
-                Row row = result instanceof Long id ? rows.get(new Key(table, id)) : (Row) result;
+                Row row = idOf(result) instanceof Long id ? rows.get(new Key(table, id)) : (Row) result;
                 if (row == null || row.producer != this) {
                     faults.add("a handler of table " + table + " got another stage's result: " + result);
                 } else {
@@ -127,7 +158,7 @@ final class Ledger {
     /** Adds the discard handlers that are configured outside the producing stages. */
     Pipeline<Object> withOuterHandlers(Pipeline<Object> pipeline) {
         return switch (kind) {
-            case OBJECTS, LARGE_IDS, SMALL_IDS, RELEASED_OBJECTS, RELEASED_IDS -> pipeline;
+            case OBJECTS, LARGE_IDS, SMALL_IDS, STRINGS, RECORDS, KEYS, RELEASED_OBJECTS, RELEASED_IDS -> pipeline;
             case RELEASED_BY_UNDER -> pipeline.under(FanOut.unlimited().closingDiscarded(Row.class, Row::close));
             case CLOSED_BY_ANOTHER_STAGE -> pipeline.concat(Pipeline.empty().parallel(FanOut.limit(1).closingDiscarded(), none -> none));
         };
@@ -144,8 +175,18 @@ final class Ledger {
         forEachRow(table, element, row -> row.skips.merge(stage, change, Integer::sum));
     }
 
+    /** Returns the row's ID if {@code element} is a result that contains one, and otherwise the element itself. */
+    private static Object idOf(Object element) {
+        return switch (element) {
+            case String text when text.startsWith(ROW) -> Long.valueOf(text.substring(ROW.length()));
+            case RowId(long id) -> id;
+            case Hold(long id) -> id;
+            default -> element;
+        };
+    }
+
     private void forEachRow(int table, Object element, Consumer<Row> action) {
-        switch (element) {
+        switch (idOf(element)) {
             case Row row -> action.accept(row);
             case Long id -> forEachRow(table, Objects.<Object>requireNonNullElse(rows.get(new Key(table, id)), "unknown ID " + id), action);
             case List<?> list -> list.forEach(each -> forEachRow(table, each, action));
@@ -159,9 +200,9 @@ final class Ledger {
         }
     }
 
-    /** Records that {@code count()} is about to count an element. Only {@code closingDiscarded()} may discard the element afterward. */
+    /** Records that {@code count()} is about to count an element. Only its own stage or the pipeline may release it afterward. */
     void count(int table, Object element) {
-        if (kind.undoes()) {
+        if (kind.undoes() || kind == Kind.CLOSED_BY_ANOTHER_STAGE) {
             receive(table, element);
         }
     }

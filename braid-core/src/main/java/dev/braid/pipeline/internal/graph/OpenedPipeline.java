@@ -43,9 +43,9 @@ public final class OpenedPipeline {
         return run.contextSnapshot();
     }
 
-    /** Discards any unreceived results of parallel stages. Called when all stages have been closed. */
-    public void discardRest() {
-        run.results().discardRest();
+    /** Discards any unreceived results of parallel stages once all stages are closed. Returns the exception that this causes, or null. */
+    public @Nullable IllegalStateException discardRest() {
+        return run.results().discardRest();
     }
 
     /** Returns the segment of the thread that pulls from the last stage. */

@@ -30,29 +30,34 @@ public final class DiscardScope {
 
     private final boolean inBroadcast;
 
-    private DiscardScope(ResultTracker tracker, DiscardHandler under, NestingLevel level, @Nullable KeptResults kept, boolean inBroadcast) {
+    /** The number of downstream stages that may produce new results. */
+    private final int depth;
+
+    private DiscardScope(
+            ResultTracker tracker, DiscardHandler under, NestingLevel level, @Nullable KeptResults kept, boolean inBroadcast, int depth) {
         this.tracker = tracker;
         this.under = under;
         this.level = level;
         this.kept = kept;
         this.inBroadcast = inBroadcast;
+        this.depth = depth;
     }
 
     /** Returns the scope of a top-level pipeline, whose policy has the handler {@code under}. */
     public static DiscardScope of(ResultTracker tracker, DiscardHandler under) {
-        return new DiscardScope(tracker, under, new NestingLevel(null), null, false);
+        return new DiscardScope(tracker, under, new NestingLevel(null), null, false, 0);
     }
 
     // Called while the stages are being opened
 
     /** Returns the scope for a group, or for an inner pipeline returned by a user function. */
     public DiscardScope nested() {
-        return new DiscardScope(tracker, under, new NestingLevel(level), kept, inBroadcast);
+        return new DiscardScope(tracker, under, new NestingLevel(level), kept, inBroadcast, depth);
     }
 
     /** Returns the scope of the branches of a {@code broadcast}. */
     public DiscardScope inBroadcast() {
-        return new DiscardScope(tracker, under, level, kept, true);
+        return new DiscardScope(tracker, under, level, kept, true, depth);
     }
 
     /** Creates the set in which a {@code distinct} stage records the results that it keeps. */
@@ -62,7 +67,7 @@ public final class DiscardScope {
 
     /** Returns the scope for the input of a {@code distinct} stage, given the set of results that the stage keeps. */
     public DiscardScope upstreamOf(KeptResults distinct) {
-        return new DiscardScope(tracker, under, level, distinct, inBroadcast);
+        return new DiscardScope(tracker, under, level, distinct, inBroadcast, depth);
     }
 
     /**
@@ -70,7 +75,7 @@ public final class DiscardScope {
      * input IDs, so a downstream {@code distinct} does not apply to the input.
      */
     public DiscardScope upstreamOfProducer() {
-        return kept == null ? this : new DiscardScope(tracker, under, level, null, inBroadcast);
+        return new DiscardScope(tracker, under, level, null, inBroadcast, depth + 1);
     }
 
     /** Registers the handler of a parallel stage. */
@@ -92,7 +97,7 @@ public final class DiscardScope {
         DiscardHandler all = own.and(releases);
         return all == DiscardHandler.NONE
                 ? null
-                : new ResultOwner(tracker, own, all.with(state), releases.with(state), requested, kept, inBroadcast);
+                : new ResultOwner(tracker, own, all.with(state), releases.with(state), requested, kept, inBroadcast, depth);
     }
 
     /** Called when this scope's group is evicted, so that the results kept by its {@code distinct} stages can be forgotten. */

@@ -1,9 +1,13 @@
 package dev.braid.pipeline.internal.result;
 
 import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.run.Writes.WriteClaim;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +16,10 @@ import org.jspecify.annotations.Nullable;
  * duplicate would undo the kept result too. Duplicates are therefore never discarded, whether the stage drops them or the pipeline stops
  * before they reach the stage.
  *
- * <p>This class remembers only IDs, paths, and objects that are their own keys. The stage keeps keys in memory anyway. Any other object
+ * <p>This class remembers only IDs, write keys, and objects that are their own keys. The stage keeps keys in memory anyway. Any other object
  * may have been recycled through a pool by the time a task returns it again.
  */
 public final class KeptResults {
-
-    /** Strings longer than this are assumed to be documents rather than IDs. */
-    private static final int MAX_ID_LENGTH = 256;
 
     private final ResultTracker tracker;
     private final NestingLevel level;
@@ -26,8 +27,11 @@ public final class KeptResults {
     /** The results kept by the next downstream {@code distinct} stage, if any. */
     private final @Nullable KeptResults downstream;
 
-    /** Written by the stage's thread, and read by any thread that discards a result. */
+    /** The kept results that have a release action. Written by the stage's thread, and read by any thread that discards a result. */
     private final Map<Object, PendingResult> kept = new ConcurrentHashMap<>();
+
+    /** The writes of the kept results that have an undo action. Used only by the stage's thread. */
+    private final Set<Object> keptWrites = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
     KeptResults(ResultTracker tracker, NestingLevel level, @Nullable KeptResults downstream) {
         this.tracker = tracker;
@@ -35,25 +39,27 @@ public final class KeptResults {
         this.downstream = downstream;
     }
 
-    /**
-     * Remembers the results of an element that the stage keeps under {@code key}. Returns the new entries, which can later be passed to
-     * {@link #forget}.
-     */
-    public List<Object> add(List<PendingResult> results, Object key) {
-        List<Object> entries = new ArrayList<>(results.size());
+    /** Remembers the results of an element that the stage keeps under {@code key}. Returns the actions that forget them again. */
+    public List<Runnable> add(List<PendingResult> results, Object key) {
+        List<Runnable> forget = new ArrayList<>(results.size());
         for (PendingResult result : results) {
             Object value = tracker.valueOf(result);
-            if (value == key || ResultIds.isComparedByValue(value)) {
-                entries.add(entryOf(value));
-                kept.put(entries.getLast(), result);
+            if ((value == key || ResultIds.isComparedByValue(value)) && result.owner.releases(value)) {
+                Object entry = entryOf(value);
+                kept.put(entry, result);
+                forget.add(() -> kept.remove(entry));
                 result.owner.onKept(this);
             }
+            WriteClaim claim = result.claim;
+            if (claim != null && (value == key || claim.hasKey()) && keptWrites.add(claim.write())) {
+                claim.retain();
+                forget.add(() -> {
+                    keptWrites.remove(claim.write());
+                    claim.unretain();
+                });
+            }
         }
-        return entries;
-    }
-
-    public void forget(List<Object> entries) {
-        entries.forEach(kept::remove);
+        return forget;
     }
 
     /**
@@ -64,9 +70,12 @@ public final class KeptResults {
      */
     public void skip(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
+            if (result.claim != null && keptWrites.contains(result.claim.write())) {
+                continue; // the write shares the fate of the kept result
+            }
             Object value = tracker.valueOf(result);
             if (hasDuplicateOf(result, value) || (ResultIds.areSame(keptId, value) && !kept.containsKey(entryOf(value)))) {
-                tracker.lend(List.of(result));
+                tracker.markDuplicate(result);
             } else if (!kept.containsKey(entryOf(value))) {
                 tracker.markSkipped(List.of(result));
             }
@@ -88,15 +97,6 @@ public final class KeptResults {
     }
 
     private static Object entryOf(Object value) {
-        if (value instanceof String text && text.length() > MAX_ID_LENGTH) {
-            return new Digest(text.length(), text.hashCode());
-        }
         return ResultIds.isComparedByValue(value) ? value : ResultKey.byIdentity(value, null);
     }
-
-    /**
-     * A compact substitute for a long string, so that the stage does not retain every document. At worst, a collision prevents a result
-     * from being discarded.
-     */
-    private record Digest(int length, int hash) {}
 }

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.result;
 
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.run.Writes.WriteClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,9 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
 
     final ResultTracker tracker;
     final ResultOwner owner;
+
+    /** Null unless the result has an undo action. */
+    final @Nullable WriteClaim claim;
 
     /** The result and its identity, or null once the result is no longer pending. */
     @Nullable ResultKey key;
@@ -30,20 +34,32 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     /** Whether a stage has skipped this result on purpose. */
     boolean skipped;
 
+    /** Whether a later stage with its own release action for this result has passed it on. */
+    boolean isReleaseRequested;
+
+    /** Whether {@code distinct} has skipped this result and kept the same resource, which must therefore not be released. */
+    boolean isDuplicate;
+
     /**
      * The result into which this one was merged, or null. Merged results refer to the same object, and the target holds their combined
      * state.
      */
     @Nullable PendingResult mergedInto;
 
-    PendingResult(ResultTracker tracker, ResultKey key, ResultOwner owner) {
+    PendingResult(ResultTracker tracker, ResultKey key, ResultOwner owner, @Nullable WriteClaim claim) {
         this.tracker = tracker;
         this.key = key;
         this.owner = owner;
+        this.claim = claim;
     }
 
     public ResultTracker tracker() {
         return tracker;
+    }
+
+    /** Returns whether user code has the result, or {@code count()} has counted it. */
+    boolean isDelivered() {
+        return borrowers > 0 || counted;
     }
 
     /** Returns the object that holds this result's state. */

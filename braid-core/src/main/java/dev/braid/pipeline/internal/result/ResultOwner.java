@@ -2,6 +2,9 @@ package dev.braid.pipeline.internal.result;
 
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.run.Writes;
+import dev.braid.internal.run.Writes.WriteClaim;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +17,7 @@ public final class ResultOwner {
     private final DiscardHandler releases;
     private final DiscardHandler requested;
     private final boolean inBroadcast;
+    private final StageWrites writes;
 
     /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
     private final @Nullable DiscardHandler duplicateScope;
@@ -33,6 +37,7 @@ public final class ResultOwner {
      * @param requested the actions of {@code releases} that come from the stage's own policy or the pipeline's policy
      * @param kept the results kept by the nearest downstream {@code distinct} stage
      * @param inBroadcast whether other branches may have received the stage's inputs
+     * @param depth the number of downstream stages that may produce new results
      */
     ResultOwner(
             ResultTracker tracker,
@@ -41,7 +46,9 @@ public final class ResultOwner {
             DiscardHandler releases,
             DiscardHandler requested,
             @Nullable KeptResults kept,
-            boolean inBroadcast) {
+            boolean inBroadcast,
+            int depth) {
+        this.writes = tracker.writesAt(depth);
         this.tracker = tracker;
         this.handler = handler;
         this.releases = releases;
@@ -55,6 +62,15 @@ public final class ResultOwner {
 
     public DiscardHandler handler() {
         return handler;
+    }
+
+    public Writes writes() {
+        return writes.writes;
+    }
+
+    /** Called with the stage's window when it starts, and with the negative window when it is closed. */
+    public void addWindow(long window) {
+        writes.addWindow(window);
     }
 
     /**
@@ -71,7 +87,7 @@ public final class ResultOwner {
     /** Starts to track a result that the stage {@linkplain #owns owns}. */
     public PendingResult track(Object value) {
         try {
-            return tracker.track(value, this);
+            return tracker.track(value, this, writes().add(value, handler));
         } catch (OutOfMemoryError full) {
             handler.discard(value);
             throw full;
@@ -81,28 +97,43 @@ public final class ResultOwner {
     /**
      * Returns the key that identifies a result of this stage.
      *
-     * <p>If a {@code distinct} stage follows, equal IDs with the same handler count as one result. Otherwise, discarding one ID could undo
-     * an equal ID that {@code distinct} had yet to keep. Without {@code distinct}, an ID is scoped to this stage, because two stages may
-     * return the same number for different rows. Any other object is compared by identity, regardless of which stage returns it.
+     * <p>A result with a write key is scoped to its write. For the other IDs, if a {@code distinct} stage follows, equal ones with the same
+     * handler count as one result. Otherwise, releasing one ID could release an equal ID that {@code distinct} had yet to keep. Without
+     * {@code distinct}, an ID is scoped to this stage, because two stages may return the same number for different resources. Any other
+     * object is compared by identity, regardless of which stage returns it.
      */
-    ResultKey keyOf(Object value) {
+    ResultKey keyOf(Object value, @Nullable WriteClaim claim) {
+        if (claim != null && claim.hasKey()) {
+            return ResultKey.byIdentity(value, claim.write());
+        }
         if (duplicateScope != null && ResultIds.isComparedByValue(value)) {
             return ResultKey.byValue(value, duplicateScope);
         }
         return ResultKey.byIdentity(value, ResultIds.isId(value) ? this : null);
     }
 
-    /** Returns whether {@code value} is an ID that a downstream {@code distinct} stage may yet keep, if another task returns it too. */
+    /** Returns whether {@code value} is an ID or a write that a downstream {@code distinct} stage may yet keep, if another task returns it. */
     public boolean isComparedByDistinct(Object value) {
-        return duplicateScope != null && ResultIds.isComparedByValue(value);
+        return duplicateScope != null && (handler.undoes(value) ? writes().hasKey(value, handler) : ResultIds.isComparedByValue(value));
+    }
+
+    /** Called when the stage's function passes on an earlier stage's results. */
+    public void onPassedOn(List<PendingResult> results) {
+        if (requested != DiscardHandler.NONE) {
+            tracker.requestRelease(results, requested);
+        }
     }
 
     /**
-     * Returns whether a result that {@code count()} has counted must stay open until the run finishes. A stage that did not request closing
-     * may return an object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.
+     * Returns whether the stage's policy or the pipeline's has a release action for {@code value}. A stage that has none may return an
+     * object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.
      */
-    boolean closesCountedAtEnd(Object value) {
-        return !requested.handles(value) && releases.handles(value);
+    boolean requestsRelease(Object value) {
+        return requested.handles(value);
+    }
+
+    boolean releases(Object value) {
+        return releases.handles(value);
     }
 
     /** Called when a {@code distinct} stage keeps one of this owner's results. */
@@ -113,13 +144,22 @@ public final class ResultOwner {
         }
     }
 
-    /** Passes an unreceived result to its discard handler, unless the result is a duplicate of a result that {@code distinct} has kept. */
-    void discard(PendingResult result, Object value) {
-        for (KeptResults stage : distinctStages) {
-            if (stage.hasDuplicateOf(result, value)) {
+    /** Disposes of a result that no element carries anymore. */
+    void settle(PendingResult result, Object value) {
+        boolean isLeftBehind = !result.isDelivered() && !result.skipped && !result.isDuplicate;
+        if (result.claim != null) {
+            if (isLeftBehind) {
+                result.claim.drop();
                 return;
             }
+            if (result.isDelivered()) {
+                result.claim.deliver();
+            } else {
+                result.claim.skip();
+            }
         }
-        (result.counted || result.skipped ? releases : handler).discard(value);
+        if (result.borrowers == 0 && !result.isDuplicate && distinctStages.stream().noneMatch(stage -> stage.hasDuplicateOf(result, value))) {
+            (isLeftBehind ? handler : releases).discard(value);
+        }
     }
 }

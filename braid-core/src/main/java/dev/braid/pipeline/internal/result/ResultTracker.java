@@ -2,10 +2,16 @@ package dev.braid.pipeline.internal.result;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.Writes;
+import dev.braid.internal.run.Writes.WriteClaim;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,18 +41,32 @@ public final class ResultTracker {
     @GuardedBy("this")
     private boolean finished;
 
+    /** The writes of the stages, by the number of producers downstream of them. */
+    private final Map<Integer, StageWrites> writes = new ConcurrentSkipListMap<>();
+
+    StageWrites writesAt(int depth) {
+        return writes.computeIfAbsent(depth, _ -> new StageWrites());
+    }
+
     /** Returns the pending result for an object that a task has returned, with one new reference. */
-    synchronized PendingResult track(Object value, ResultOwner owner) {
-        ResultKey key = owner.keyOf(value);
+    synchronized PendingResult track(Object value, ResultOwner owner, @Nullable WriteClaim claim) {
+        ResultKey key = owner.keyOf(value, claim);
         PendingResult known = latest.get(key);
         if (known != null && (known.borrowers == 0 || key.isByValue())) {
             known.references++;
+            withdraw(claim);
             return known;
         }
-        var result = new PendingResult(this, key, owner);
+        var result = new PendingResult(this, key, owner, claim);
         latest.put(key, result);
         pending.add(result);
         return result;
+    }
+
+    private static void withdraw(@Nullable WriteClaim ofMerged) {
+        if (ofMerged != null) {
+            ofMerged.withdraw();
+        }
     }
 
     /** Returns the user's object for a result. The caller must hold a reference to the result. */
@@ -91,6 +111,9 @@ public final class ResultTracker {
         result.returned |= later.returned;
         result.counted |= later.counted;
         result.skipped |= later.skipped;
+        result.isDuplicate |= later.isDuplicate;
+        result.isReleaseRequested |= later.isReleaseRequested;
+        withdraw(later.claim);
         later.mergedInto = result;
         later.key = null;
         pending.remove(later);
@@ -103,15 +126,27 @@ public final class ResultTracker {
         }
     }
 
-    /** Records that {@code count()} has counted these results. They may then be released, but are never undone. */
+    /** Records that {@code count()} has counted these results. They are released if a stage that returned them asks for it. */
     public synchronized void markCounted(List<PendingResult> results) {
         for (PendingResult each : results) {
             PendingResult result = each.current();
-            if (!result.counted && result.owner.closesCountedAtEnd(valueOf(result))) {
-                result.references++; // released by discardRest
+            if (!result.isReleaseRequested && !result.owner.requestsRelease(valueOf(result))) {
+                result.borrowers++;
             }
             result.counted = true;
         }
+    }
+
+    /** Records that a stage with the release actions {@code requested} has passed these results on. */
+    synchronized void requestRelease(List<PendingResult> results, DiscardHandler requested) {
+        for (PendingResult result : results) {
+            result.current().isReleaseRequested |= requested.handles(valueOf(result));
+        }
+    }
+
+    /** Records that {@code distinct} has skipped this result, and kept the same resource. It is then neither released nor undone. */
+    synchronized void markDuplicate(PendingResult result) {
+        result.current().isDuplicate = true;
     }
 
     /** Records that a stage has skipped these results on purpose. They may then be released, but are never undone. */
@@ -125,13 +160,41 @@ public final class ResultTracker {
     public void release(List<PendingResult> results) {
         for (int i = 0; i < results.size(); i++) {
             PendingResult result;
-            Object unreceived;
+            Object value;
             synchronized (this) {
                 result = results.get(i).current();
-                unreceived = --result.references == 0 ? remove(result) : null;
+                value = --result.references == 0 ? remove(result) : null;
             }
-            discard(result, unreceived);
+            settle(result, value);
         }
+    }
+
+    /** Throws if the sink must fail instead of returning its result. Called when all stages are closed. */
+    public void checkWrites() {
+        if (writes.isEmpty()) {
+            return;
+        }
+        for (PendingResult result : withClaims()) {
+            if (result.returned || result.isDelivered()) {
+                Objects.requireNonNull(result.claim).promise();
+            } else if (result.skipped || result.isDuplicate) {
+                Objects.requireNonNull(result.claim).skip();
+            }
+        }
+        for (StageWrites each : writes.values()) {
+            each.writes.checkPromised();
+            each.writes.throwIfRefused();
+        }
+    }
+
+    private synchronized List<PendingResult> withClaims() {
+        List<PendingResult> found = new ArrayList<>();
+        for (PendingResult result = pending.first(); result != null; result = pending.next(result)) {
+            if (result.claim != null) {
+                found.add(result);
+            }
+        }
+        return found;
     }
 
     /** Called when the sink is about to return its result. */
@@ -141,24 +204,48 @@ public final class ResultTracker {
         }
     }
 
-    /** Discards all results that nobody has received. Called when no task is running; later calls do nothing. */
-    public void discardRest() {
+    /**
+     * Discards all results that nobody has received. Called when no task is running; later calls do nothing.
+     *
+     * @return the {@linkplain Writes#refusal refusal} with which the run must fail, or null
+     */
+    public @Nullable IllegalStateException discardRest() {
+        synchronized (this) {
+            finished = true;
+        }
+        if (writes.isEmpty()) {
+            return null; // no stage has a handler
+        }
+        settleAll(PendingResult::isDelivered); // first, so that the others are compared with them
+        writes.values().forEach(each -> each.writes.stopDelivering());
+        settleAll(_ -> true);
+        IllegalStateException refusal = null;
+        for (StageWrites each : writes.values()) {
+            each.writes.dropRest();
+            refusal = refusal == null ? each.writes.refusal() : refusal;
+        }
+        return refusal;
+    }
+
+    /** Does not allocate, because the results may have filled the heap. */
+    private void settleAll(Predicate<PendingResult> isDue) {
+        PendingResult previous = null;
         while (true) {
             PendingResult result;
-            Object unreceived;
+            Object value;
             synchronized (this) {
-                finished = true;
-                result = pending.first();
+                result = pending.next(previous == null || previous.key == null ? null : previous);
                 if (result == null) {
                     return;
                 }
-                unreceived = remove(result);
+                value = isDue.test(result) ? remove(result) : null;
             }
-            discard(result, unreceived);
+            previous = value == null ? result : previous;
+            settle(result, value);
         }
     }
 
-    /** Stops tracking a result. Returns the user's object if it must be discarded, and otherwise null. */
+    /** Stops tracking a result, and returns the user's object. Returns null if the result has been removed before. */
     @GuardedBy("this")
     private @Nullable Object remove(PendingResult result) {
         ResultKey key = result.key;
@@ -168,12 +255,12 @@ public final class ResultTracker {
         result.key = null;
         pending.remove(result);
         latest.remove(key, result);
-        return result.borrowers == 0 ? key.value() : null;
+        return key.value();
     }
 
-    private static void discard(PendingResult removed, @Nullable Object unreceived) {
-        if (unreceived != null) {
-            removed.owner.discard(removed, unreceived);
+    private static void settle(PendingResult result, @Nullable Object ifRemoved) {
+        if (ifRemoved != null) {
+            result.owner.settle(result, ifRemoved);
         }
     }
 }

@@ -9,6 +9,7 @@
  *     unreceived result when the last of those elements is released.
  * <li>{@link dev.braid.pipeline.internal.result.KeptResults} prevents duplicates from being discarded. Discarding a duplicate would undo
  *     the result that {@code distinct} has kept.
+ * <li>Whether an unreceived result is undone is up to the {@link dev.braid.pipeline.internal.result.StageWrites} of its stage.
  * </ul>
  */
 @NullMarked

@@ -148,14 +148,16 @@ final class Outlet {
         } else if (!isExhausted) {
             opened.closeFailures().copyTo(closing);
         }
+        IllegalStateException refusal = opened.discardRest();
+        if (refusal != null) {
+            closing.addFailure(refusal);
+        }
         try {
             closing.throwFailure();
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
             throw Exceptions.unchecked(e);
-        } finally {
-            opened.discardRest();
         }
     }
 }

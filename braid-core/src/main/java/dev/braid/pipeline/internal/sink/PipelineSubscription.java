@@ -5,6 +5,7 @@ import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SwitchableBinding;
 import dev.braid.internal.context.ThreadContext;
 import dev.braid.internal.host.ContextClassLoader;
@@ -17,6 +18,7 @@ import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.StageFailures;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
@@ -227,8 +229,12 @@ public final class PipelineSubscription implements Flow.Subscription {
     }
 
     /** Sends the terminal signal after the pipeline has finished and been closed. */
-    private void end(@Nullable Throwable thrown) throws Exception {
-        opened.discardRest();
+    private void end(@Nullable Throwable failure) throws Exception {
+        IllegalStateException refusal = opened.discardRest();
+        if (failure != null && refusal != null) {
+            Failures.suppress(failure, List.of(refusal));
+        }
+        Throwable thrown = failure == null ? refusal : failure;
         Phase before = phase.getAndUpdate(now -> now.ended ? now : OVER);
         if (before.violation != null) {
             lastSignal.send(before.violation);
