@@ -94,6 +94,7 @@ class EqualWritesTest {
         HEDGED_SUBMIT,
         RACE,
         FIRST_SUCCESS,
+        FIRST_SUCCESS_OF_A_MAP,
         QUORUM,
         TOLERANT_MAP,
         OUTCOMES,
@@ -110,7 +111,11 @@ class EqualWritesTest {
         PARTS,
         PARTS_WITH_POLICIES,
         ANY,
+        FOR_EACH,
+        PARALLEL_FOR_EACH,
+        FOR_EACH_ON_CALLER,
         PIPELINE_STREAM,
+        PUBLISHER,
         INNER_PIPELINES;
 
         boolean deliversAtEnd() {
@@ -137,6 +142,7 @@ class EqualWritesTest {
                 case HEDGED_SUBMIT -> inExecutor(hedging, executor -> List.of(executor.submit(() -> hedged.apply(0))));
                 case RACE -> policy.<Object, Exception, Exception>race(() -> task.apply(1), () -> task.apply(2));
                 case FIRST_SUCCESS -> policy.firstSuccess(both, task);
+                case FIRST_SUCCESS_OF_A_MAP -> policy.firstSuccess(FanOut.keyed(both), task);
                 case QUORUM -> policy.quorum(1, both, task);
                 case TOLERANT_MAP -> timed.map(both, task);
                 case OUTCOMES -> timed.outcomes(both, task);
@@ -165,9 +171,20 @@ class EqualWritesTest {
                     return null;
                 });
                 case ANY -> stage.any(_ -> true);
+                case FOR_EACH, PARALLEL_FOR_EACH, FOR_EACH_ON_CALLER -> consume(stage.take(1));
+                case PUBLISHER -> Pipeline.from(stage.take(1).publisher()).count();
                 case PIPELINE_STREAM -> first(stage.take(1).stream());
                 case INNER_PIPELINES -> Pipeline.of(0).flatMap(_ -> merged.take(1)).count();
             };
+        }
+
+        private Object consume(Pipeline<Object> results) throws InterruptedException {
+            switch (this) {
+                case PARALLEL_FOR_EACH -> results.forEach(FanOut.limit(2), _ -> {});
+                case FOR_EACH_ON_CALLER -> results.forEachOnCaller(_ -> {});
+                default -> results.forEach(_ -> {});
+            }
+            return this;
         }
 
         private static Object first(Stream<Object> results) {
@@ -322,6 +339,7 @@ class EqualWritesTest {
         List<TaskFunction<FanOut, Object, Exception>> calls = List.of(
                 policy -> policy.map(tasks, task),
                 policy -> policy.quorum(3, tasks, task),
+                policy -> policy.all(() -> task.apply(1), () -> task.apply(2), () -> task.apply(3), (first, _, _) -> first),
                 policy -> forkAll(policy, tasks, task),
                 policy -> Pipeline.from(tasks).parallel(policy, task).toList());
         for (var call : calls) {

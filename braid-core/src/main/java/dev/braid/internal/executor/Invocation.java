@@ -59,7 +59,8 @@ final class Invocation<V extends @Nullable Object> {
         this.executor = executor;
         this.policy = policy;
         DiscardHandler handler = policy.discardHandler();
-        this.results = handler == DiscardHandler.NONE ? UndeliveredResults.NONE : UndeliveredResults.of(handler, new Writes(Long.MAX_VALUE));
+        this.results =
+                handler == DiscardHandler.NONE ? UndeliveredResults.NONE : UndeliveredResults.of(handler, new Writes(Long.MAX_VALUE));
         this.timed = nanos != NO_LIMIT;
         this.due = System.nanoTime() + Math.max(0, nanos); // with a negative timeout, the time left could overflow
         this.futures = new ArrayList<>(tasks.size());

@@ -95,10 +95,11 @@ public final class UndeliveredResults implements LateResultOwner {
 
     /** Returns an instance for the attempts of a part with its own policy. Its writes are compared with those of the other parts. */
     public UndeliveredResults forPart(RunPlan plan) {
-        return plan.discardHandler() == DiscardHandler.NONE ? NONE : new UndeliveredResults(plan.discardHandler(), new CallState(writes(), _ -> {}));
+        DiscardHandler ofPart = plan.discardHandler();
+        return ofPart == DiscardHandler.NONE ? NONE : new UndeliveredResults(ofPart, new CallState(writes(), _ -> {}));
     }
 
-    /** Returns an instance for one task of an executor's call. The last instance to {@link #discardRest} discards the call's late results. */
+    /** Returns an instance for one task of an executor's call. The last one to {@link #discardRest} discards the call's late results. */
     public UndeliveredResults forTask(DiscardHandler ofTask) {
         call.runs.incrementAndGet();
         return new UndeliveredResults(ofTask, call);

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Decides, for every form, which results of one call go to their {@linkplain dev.braid.FanOut#handlingDiscarded undo action}. Thread-safe.
  * Actions run outside the lock.
  *
- * <p>Each result is a {@link WriteClaim} on a {@link Write}. Results with equal keys claim the same write, and an ID is its own key. A write is
- * undone once, when its last pending claim is dropped, unless another one has been delivered.
+ * <p>Each result is a {@linkplain WriteClaim claim} on a {@link Write}. Results with equal keys claim the same write, and an ID is its own
+ * key. A write is undone once, when its last pending claim is dropped, unless another one has been delivered.
  *
  * <p>Any other object is a write of its own. If it equals another object, it may be the same row or a second reservation, and either guess
  * loses data. So its undo waits while an equal object is pending. If that object is delivered, the write stays in place, and the call must
- * fail with the {@linkplain #refusal refusal}. A call that delivers everything at its end first {@linkplain WriteClaim#promise promises} its
- * results and {@linkplain #checkPromised checks} them, so that it can still fail and undo them all.
+ * fail with the {@linkplain #refusal refusal}. A call that delivers everything at its end first {@linkplain WriteClaim#promise promises}
+ * its results and {@linkplain #checkPromised checks} them, so that it can still fail and undo them all.
  */
 public final class Writes {
 
@@ -146,7 +146,7 @@ public final class Writes {
         return new WriteClaim(write);
     }
 
-    /** One result's share in a write. It is pending until it is delivered, skipped, dropped or withdrawn; only the first of these counts. */
+    /** One result's share in a write. It is pending until it is delivered, skipped, dropped or withdrawn, whichever comes first. */
     public final class WriteClaim {
 
         // All mutable fields are guarded by the lock of the enclosing instance.

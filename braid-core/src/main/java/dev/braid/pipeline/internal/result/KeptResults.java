@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * duplicate would undo the kept result too. Duplicates are therefore never discarded, whether the stage drops them or the pipeline stops
  * before they reach the stage.
  *
- * <p>This class remembers only IDs, write keys, and objects that are their own keys. The stage keeps keys in memory anyway. Any other object
- * may have been recycled through a pool by the time a task returns it again.
+ * <p>This class remembers only IDs, write keys, and objects that are their own keys. The stage keeps keys in memory anyway. Any other
+ * object may have been recycled through a pool by the time a task returns it again.
  */
 public final class KeptResults {
 

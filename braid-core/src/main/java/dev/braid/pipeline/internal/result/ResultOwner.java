@@ -112,7 +112,7 @@ public final class ResultOwner {
         return ResultKey.byIdentity(value, ResultIds.isId(value) ? this : null);
     }
 
-    /** Returns whether {@code value} is an ID or a write that a downstream {@code distinct} stage may yet keep, if another task returns it. */
+    /** Returns whether {@code value} is an ID or a write that a later {@code distinct} may yet keep, if another task returns it too. */
     public boolean isComparedByDistinct(Object value) {
         return duplicateScope != null && (handler.undoes(value) ? writes().hasKey(value, handler) : ResultIds.isComparedByValue(value));
     }
@@ -158,8 +158,17 @@ public final class ResultOwner {
                 result.claim.skip();
             }
         }
-        if (result.borrowers == 0 && !result.isDuplicate && distinctStages.stream().noneMatch(stage -> stage.hasDuplicateOf(result, value))) {
+        if (result.borrowers == 0 && !result.isDuplicate && !hasKeptDuplicate(result, value)) {
             (isLeftBehind ? handler : releases).discard(value);
         }
+    }
+
+    private boolean hasKeptDuplicate(PendingResult result, Object value) {
+        for (KeptResults stage : distinctStages) {
+            if (stage.hasDuplicateOf(result, value)) {
+                return true;
+            }
+        }
+        return false;
     }
 }
