@@ -112,7 +112,7 @@ public final class Segment {
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
         this.feeds = starter.feeds;
-        this.reader = isRunByCaller() ? starter : null;
+        this.reader = feeds != null && feeds.isCurrentThread() ? starter : null;
         this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
     }
 
@@ -298,11 +298,6 @@ public final class Segment {
         if (feeds != null && feeds.isCurrentThread()) {
             feeds.serveUntil(ready);
         }
-    }
-
-    /** Returns whether the current thread is the caller of {@code forEachOnCaller}. */
-    public boolean isRunByCaller() {
-        return feeds != null && feeds.isCurrentThread();
     }
 
     /** Returns whether this segment's elements flow into {@code other}, or it is that segment. Only for the segments of caller feeds. */

@@ -1,7 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.internal.context.Failures;
-import dev.braid.pipeline.internal.graph.Coroutine;
 import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
@@ -20,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.Gatherer;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,20 +26,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A single call of the gatherer may push until it is rejected, so it must learn during that call that the reader has stopped. If the
  * reader uses {@link #pushTo}, each element goes straight to it, as in a Java stream. If the reader pulls, the call's elements are queued.
- * Such a call would never end, so if the pipeline may stop early, it runs in a {@link Coroutine} that is suspended while elements are
- * queued. The JDK's own gatherers always return, and need none. Nor does the thread of {@code forEachOnCaller} get one, because the
- * gatherer may need that thread's transaction.
+ * Such a call would never end, so its pushes are rejected once {@link #MAX_QUEUED} elements are queued. The stage fails only if its reader
+ * asks for more than those. Suspending the call instead would take another thread, which has neither the reader's thread-locals nor access
+ * to its confined state.
  */
 public final class GatherPull<A extends @Nullable Object> extends FusedPull implements Gatherer.Downstream<Object> {
 
     /** Pushes nest on the stack, so a long chain of gatherers is pulled at this interval. */
     private static final int MAX_NESTED_PUSHES = 100;
 
+    /** How many elements one call of the integrator may push to a reader that pulls. A finisher, such as a sort's, has no limit. */
+    private static final int MAX_QUEUED = 1_000_000;
+
     private final Gatherer<Object, A, Object> gatherer;
+    private final Gatherer.Integrator<A, Object, Object> integrator;
     private final OpeningContext opening;
     private final Truncation truncation;
     private final ElementFailures failures;
-    private final boolean isBuiltIn;
     private final int chainLength;
 
     /** The elements that the gatherer has emitted but this stage has not yet passed on. */
@@ -54,9 +55,6 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     /** The reader, if it uses {@link #pushTo}. */
     private @Nullable Downstream reader;
 
-    /** Null unless the reader pulls, and a call may have to be suspended. */
-    private @Nullable Coroutine coroutine;
-
     /** The thread that calls the gatherer. Any other thread that the gatherer pushes from can only queue its elements. */
     private @Nullable Thread thread;
 
@@ -67,39 +65,35 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     private boolean wantsMore = true;
     private boolean isFinished;
     private boolean isRejecting;
+    private boolean hasOverflowed;
 
     /** The gatherer's state, which may itself be null. */
     private record State<A extends @Nullable Object>(A value) {}
 
-    private GatherPull(
-            Pull upstream, OpeningContext opening, Truncation truncation, Gatherer<Object, A, Object> gatherer, boolean isBuiltIn) {
+    private GatherPull(Pull upstream, OpeningContext opening, Truncation truncation, Gatherer<Object, A, Object> gatherer) {
         super(upstream);
         this.gatherer = gatherer;
+        this.integrator = gatherer.integrator();
         this.opening = opening;
         this.truncation = truncation;
         this.failures = new ElementFailures("gather", upstream, opening.failureHandling());
-        this.isBuiltIn = isBuiltIn;
         this.chainLength = upstream instanceof GatherPull<?> previous ? previous.chainLength + 1 : 1;
     }
 
     @SuppressWarnings("unchecked") // the compiler has checked the types where the gatherer was passed to the public API
     public static <A extends @Nullable Object> Stage of(Stage input, Gatherer<?, A, ?> gatherer) {
         boolean isGreedy = gatherer.integrator() instanceof Gatherer.Integrator.Greedy;
-        boolean isBuiltIn = isGreedy && gatherer.integrator().getClass().getNestHost() == Gatherers.class;
         return StageDescription.of("gather", input, (opening, _) -> {
             Truncation truncation = opening.newTruncation();
             Pull upstream = (isGreedy ? opening : opening.stoppingEarly()).withTruncation(truncation).open(input);
-            return new GatherPull<>(upstream, opening, truncation, (Gatherer<Object, A, Object>) gatherer, isBuiltIn);
+            return new GatherPull<>(upstream, opening, truncation, (Gatherer<Object, A, Object>) gatherer);
         });
     }
 
     @Override
     public Object next() throws Exception {
-        if (!hasBeenPulled && !isBuiltIn && opening.mayStopEarly() && !opening.segment().isRunByCaller()) {
-            coroutine = new Coroutine(opening, "gather");
-        }
         hasBeenPulled = true;
-        while (!resumeUntilResult() && !deferred.isPending() && !isFinished) {
+        while (results.isEmpty() && !hasOverflowed && !deferred.isPending() && !isFinished) {
             Object next = wantsMore ? upstream.next() : Signal.END;
             if (Signal.isFailed(next)) {
                 return next;
@@ -107,35 +101,34 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
             if (next == Signal.END) {
                 endInput();
             }
-            if (coroutine == null) {
-                deferred.next(() -> pass(next));
-            } else {
-                coroutine.call(next == Signal.END ? gatherer.finisher() : gatherer.integrator(), () -> deferred.next(() -> pass(next)));
-            }
+            deferred.next(() -> pass(next));
         }
         Object result = results.poll();
         if (result != null) {
             return emit(result);
         }
-        return deferred.isPending() ? deferred.release() : Signal.END;
-    }
-
-    /** Returns whether a result is queued. If none is, no call is in progress either. */
-    private boolean resumeUntilResult() throws Exception {
-        while (coroutine != null && coroutine.isSuspended() && results.isEmpty()) {
-            coroutine.resume();
+        // This precedes the call's own failure, which a later stage could skip or replace as if no element were missing.
+        if (hasOverflowed) {
+            opening.abortRun();
+            throw new IllegalStateException("gather: the gatherer pushed more than " + MAX_QUEUED + " elements for one input, and a later"
+                    + " stage requests them one at a time; add buffer(n) directly after gather to lift this limit");
         }
-        return !results.isEmpty();
+        return deferred.isPending() ? deferred.release() : Signal.END;
     }
 
     @Override
     public void pushTo(Downstream to) throws Exception {
-        if (hasBeenPulled || chainLength % MAX_NESTED_PUSHES == 0) {
+        if (hasBeenPulled) {
             super.pushTo(to);
             return;
         }
         reader = to;
-        upstream.pushTo(next -> pushRest(Signal.isFailed(next) ? next : pass(next)) && wantsMore);
+        Downstream input = next -> pushRest(Signal.isFailed(next) ? next : pass(next)) && wantsMore;
+        if (chainLength % MAX_NESTED_PUSHES == 0) {
+            for (Object next = upstream.next(); next != Signal.END && input.push(next); next = upstream.next()) {}
+        } else {
+            upstream.pushTo(input);
+        }
         if (!isRejecting) {
             endInput();
             pushRest(pass(Signal.END));
@@ -168,7 +161,8 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
             if (next == Signal.END) {
                 finish();
             } else {
-                wantsMore = gatherer.integrator().integrate(state(), expanded.begin(next), this);
+                // A greedy integrator cannot end its input. If it only relays a rejection, this stage already knows.
+                wantsMore = integrator.integrate(state(), expanded.begin(next), this) || integrator instanceof Gatherer.Integrator.Greedy;
                 expanded.end();
             }
         } catch (Throwable t) {
@@ -206,6 +200,10 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
 
     @Override
     public boolean push(Object result) {
+        if (hasBeenPulled && !isFinished && results.size() >= MAX_QUEUED) {
+            hasOverflowed = true;
+            isRejecting = true;
+        }
         if (isRejecting()) {
             Ownership.release(expanded.toElement(result));
             return false;
@@ -223,9 +221,6 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
         try {
             while (reader != null && !isRejecting && !results.isEmpty()) {
                 isRejecting = !reader.push(forward(results.remove()));
-            }
-            if (coroutine != null) {
-                coroutine.onQueued(results.size());
             }
         } catch (Throwable thrown) {
             isRejecting = true;
@@ -245,9 +240,6 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     /** Runs the gatherer's finisher, because the gatherer may have tasks of its own. Any elements that the finisher pushes are rejected. */
     @Override
     public void close(PipelineCloser closing) {
-        if (coroutine != null) {
-            coroutine.close(closing);
-        }
         isRejecting = true;
         results.forEach(closing::release);
         deferred.close(closing);
