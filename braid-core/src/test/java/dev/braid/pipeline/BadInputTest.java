@@ -94,6 +94,8 @@ class BadInputTest {
                 bad("from(Iterator)", "elements", () -> Pipeline.from((Iterator<String>) null)),
                 bad("from(Stream)", "elements", () -> Pipeline.from((Stream<String>) null)),
                 bad("from(Receiver)", "channel", () -> Pipeline.from((Receiver<String>) null)),
+                bad("from(Publisher, action)", "publisher", () -> Pipeline.from(null, _ -> {})),
+                bad("from(Publisher, action)", "onDiscarded", () -> Pipeline.from(PIPELINE.publisher(), null)),
                 bad("of", "", () -> Pipeline.of("a", null)),
                 bad("lines(Path)", "file", () -> Pipeline.lines((Path) null)),
                 bad("lines(InputStream)", "in", () -> Pipeline.lines((InputStream) null)),

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -32,12 +33,16 @@ public final class PublisherPull extends SourcePull {
     /**
      * Describes a source that subscribes to the publisher once per run. The source's buffer is not filled by a separate task, and the
      * publisher may emit on the requesting thread.
+     *
+     * @param discards receives the elements that the source will never emit
      */
-    public static Stage of(Flow.Publisher<?> publisher) {
-        return StageDescription.source(
-                "publisher",
-                (opening, capacity) -> new PublisherPull(opening, new SubscriberInbox(capacity), publisher),
-                Trait.UNREPEATABLE);
+    public static Stage of(Flow.Publisher<?> publisher, DiscardHandler discards) {
+        StageDescription.Opener opener = (opening, capacity) -> {
+            // An inner pipeline captures its values on demand, so ask for them only if there is an action.
+            DiscardHandler ofRun = discards == DiscardHandler.NONE ? discards : discards.with(opening.contextSnapshot().state());
+            return new PublisherPull(opening, new SubscriberInbox(capacity, ofRun), publisher);
+        };
+        return StageDescription.source("publisher", opener, Trait.UNREPEATABLE);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the reading thread calls the subscription (Reactive Streams 2.7). That thread requests as many elements as the lane can hold, and
  * replenishes the demand when half of them have been taken. It cancels the subscription when the inbox is closed or drained. The one
  * exception is a subscription that arrives after that, which is cancelled on the publisher thread that delivers it.
+ *
+ * <p>Each element is either taken or discarded, once. The publisher's thread adds an element, and the closing thread closes the lane, under
+ * this object's lock. The closing thread therefore finds every element that was added, and the publisher's thread discards the others.
  */
 public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
@@ -32,6 +36,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
     private final Gate gate = new Gate();
     private final Lane lane = new Lane(gate, new Gate());
+    private final DiscardHandler discards;
 
     /** The subscription. Set once by the publisher, and replaced with {@link #CLOSED} by the closing thread. */
     private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
@@ -51,13 +56,14 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** The maximum number of elements requested but not yet taken. Written before the first request. */
     private int capacity;
 
-    SubscriberInbox(int capacity) {
+    SubscriberInbox(int capacity, DiscardHandler discards) {
+        this.discards = discards;
         setCapacity(capacity);
     }
 
     /** Creates an inbox with the default capacity. */
     public SubscriberInbox() {
-        this(Lane.CAPACITY);
+        this(Lane.CAPACITY, DiscardHandler.NONE);
     }
 
     /** Sets the maximum number of buffered elements. Called before the first request. */
@@ -81,17 +87,26 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     @Override
     public void onNext(Object element) {
         Objects.requireNonNull(element, "element");
-        if (lane.hasEnded() || lane.isClosed()) {
-            return;
-        }
         try {
-            if (!lane.offer(element)) {
-                endByInbox(new IllegalStateException("Flow.Publisher emitted an element that was not requested (Reactive Streams 1.1); "
-                        + capacity + " elements are already buffered, and a publisher must not exceed the demand"));
+            if (tryAdd(element)) {
+                return;
             }
         } catch (OutOfMemoryError full) {
             endByInbox(full); // If onNext threw this error, the publisher would stop sending, and the reader would wait forever.
         }
+        discards.discard(element);
+    }
+
+    private synchronized boolean tryAdd(Object element) {
+        if (lane.hasEnded() || lane.isClosed()) {
+            return false;
+        }
+        if (lane.offer(element)) {
+            return true;
+        }
+        endByInbox(new IllegalStateException("Flow.Publisher emitted an element that was not requested (Reactive Streams 1.1); "
+                + capacity + " elements are already buffered, and a publisher must not exceed the demand"));
+        return false;
     }
 
     private void endByInbox(Throwable thrown) {
@@ -170,10 +185,18 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
         throw StageFailures.sneakyThrow(thrown instanceof InterruptedException ? Exceptions.foreignInterrupt("the publisher", thrown) : thrown);
     }
 
-    /** Cancels the subscription unless the publisher has terminated it. */
+    /** Cancels the subscription unless the publisher has terminated it, and discards the elements that have not been taken. */
     void close() {
-        lane.close();
-        unsubscribe();
+        synchronized (this) {
+            lane.close();
+        }
+        try {
+            unsubscribe();
+        } finally {
+            for (Object element = lane.poll(); element != null; element = lane.poll()) {
+                discards.discard(element);
+            }
+        }
     }
 
     private void unsubscribe() {
