@@ -17,7 +17,9 @@ import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.LogRecorder;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,10 +34,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +49,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EqualWritesTest {
 
     private static final String REMEDY = "handlingDiscarded(type, key, action)";
+
+    @RegisterExtension
+    final LogRecorder log = new LogRecorder();
 
     private record OrderId(int value) {}
 
@@ -381,6 +388,22 @@ class EqualWritesTest {
     }
 
     @Test
+    void a_write_that_is_left_in_place_is_logged_even_if_the_calls_exception_has_no_room_for_the_refusal() {
+        inFewSchedules(_ -> {
+            var full = new IllegalArgumentException("sold out");
+            IntStream.range(0, 100).forEach(_ -> full.addSuppressed(new IOException()));
+            int before = log.messages().size();
+
+            assertThatThrownBy(() -> Pipeline.of(1, 2).parallel(undoing(new ArrayList<>()), _ -> new OrderId(7)).forEach(_ -> {
+                sleep(1);
+                throw full;
+            })).isSameAs(full);
+
+            assertThat(log.messages()).hasSize(before + 1).last().asString().contains("was not undone");
+        });
+    }
+
+    @Test
     void an_endless_stream_fails_soon_after_it_has_left_a_write_in_place() {
         inFewSchedules(_ -> {
             FanOut policy = undoing(new ArrayList<>()).withTaskTimeout(ofSeconds(2)).discardingLateResults().toleratingAll();
@@ -471,6 +494,21 @@ class EqualWritesTest {
         }
     }
 
+    @Test
+    void two_parts_with_their_own_actions_are_both_undone_if_they_return_the_same_constant() {
+        List<String> undone = new CopyOnWriteArrayList<>();
+
+        assertThatThrownBy(() -> FanOut.unlimited().parts(parts -> {
+            for (String name : List.of("order", "invoice")) {
+                var _ = parts.optional(name, FanOut.limit(1).handlingDiscarded(Boolean.class, _ -> undone.add(name)), () -> true);
+            }
+            assertThat(parts.missing()).isEmpty();
+            throw new IOException("sold out");
+        })).hasMessage("sold out");
+
+        assertThat(undone).containsExactlyInAnyOrder("order", "invoice");
+    }
+
     @ParameterizedTest
     @EnumSource
     void a_scope_that_fails_after_its_block_undoes_the_retrieved_result_that_the_block_returned(Result result) {
@@ -488,17 +526,111 @@ class EqualWritesTest {
         });
     }
 
-    @Test
-    void a_stage_that_returns_a_new_version_of_its_input_can_still_undo_it() {
+    /** A way to put stages after an input. */
+    enum Nesting {
+        NONE,
+        FLAT_MAP,
+        GROUP_BY,
+        BALANCE,
+        BROADCAST;
+
+        Pipeline<Object> apply(Pipeline<Object> input, UnaryOperator<Pipeline<Object>> stages) {
+            return switch (this) {
+                case NONE -> stages.apply(input);
+                case FLAT_MAP -> input.flatMap(each -> stages.apply(Pipeline.of(each)));
+                case GROUP_BY -> input.groupBy(_ -> 0, 1, (_, group) -> stages.apply(group));
+                case BALANCE -> input.balance(2, stages::apply);
+                case BROADCAST -> input.broadcast(1, branches -> stages.apply(branches.getFirst()));
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_stage_that_returns_a_new_version_of_its_input_can_still_undo_it(Nesting second) {
+        for (Nesting first : Nesting.values()) {
+            inFewSchedules(_ -> {
+                List<Object> undone = new ArrayList<>();
+                UnaryOperator<Pipeline<Object>> updating = updatingUnder(Result.KEY.undoingInto(undone));
+                Pipeline<Object> paid = second.apply(first.apply(updating.apply(Pipeline.of(7)), updating), updating);
+
+                assertThatThrownBy(paid.concat(Pipeline.of("x").map(Integer::valueOf))::toList).isInstanceOf(NumberFormatException.class);
+
+                assertThat(undone).as("%s", first).hasSize(1);
+            });
+        }
+    }
+
+    private static UnaryOperator<Pipeline<Object>> updatingUnder(FanOut policy) {
+        return input -> input.parallel(policy, _ -> new Order(7));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void merged_inputs_compare_their_writes_whatever_stages_lie_between(Nesting nesting) {
         inFewSchedules(_ -> {
             List<Object> undone = new ArrayList<>();
             FanOut policy = Result.KEY.undoingInto(undone);
-            Pipeline<Order> paid = Pipeline.of(7).parallel(policy, Order::new).parallel(policy, order -> new Order(order.id));
+            FanOut other = FanOut.limit(1).handlingDiscarded(String.class, _ -> {});
+            Pipeline<Object> slow = Pipeline.of(7).parallel(policy, id -> Context.shielded().call(() -> {
+                sleep(2);
+                return new Order(id);
+            }));
+            Pipeline<Object> fast = updatingUnder(policy).apply(Pipeline.of(7)).peek(_ -> sleep(1));
 
-            assertThatThrownBy(paid.concat(Pipeline.of("x").map(id -> new Order(Integer.parseInt(id))))::toList)
-                    .isInstanceOf(NumberFormatException.class);
+            assertThat(fast.merge(nesting.apply(slow, input -> input.parallel(other, order -> order))).first()).isPresent();
 
-            assertThat(undone).hasSize(1);
+            assertThat(undone).isEmpty();
+        });
+    }
+
+    @Test
+    void P8_idle_groups_do_not_each_retain_a_window_of_delivered_objects() throws InterruptedException {
+        List<WeakReference<Object>> seen = new ArrayList<>();
+        FanOut policy = undoing(new CopyOnWriteArrayList<>());
+        var allSeen = new CountDownLatch(1);
+
+        Pipeline.<Integer>generate(out -> {
+            for (int i = 0; i < 800; i++) {
+                out.emit(i);
+            }
+            allSeen.await();
+        }).groupBy(id -> id % 100, 100, (_, group) -> group.parallel(policy, Order::new)).forEach(order -> {
+            seen.add(new WeakReference<>(order));
+            if (seen.size() == 800) {
+                System.gc();
+                assertThat(seen.stream().filter(each -> !each.refersTo(null)).count()).isLessThan(400);
+                allSeen.countDown();
+            }
+        });
+    }
+
+    @Test
+    void a_late_reservation_with_a_key_is_undone_before_its_retry_and_whenever_a_scope_has_waited() {
+        inFewSchedules(_ -> {
+            var held = new AtomicInteger();
+            var attempts = new AtomicInteger();
+            FanOut policy = FanOut.limit(1)
+                    .withTaskTimeout(ofSeconds(2))
+                    .handlingDiscarded(Integer.class, _ -> new Object(), quantity -> held.addAndGet(-quantity));
+            TaskFunction<Integer, Integer, Exception> reserve = seconds -> {
+                assertThat(held.getAndAdd(2)).isZero();
+                try {
+                    sleep(seconds);
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                }
+                return 2;
+            };
+
+            policy.toleratingAll().scopeRun((Scope<Exception> scope) -> {
+                var _ = scope.fork(3, reserve);
+                scope.join();
+                assertThat(held).hasValue(0);
+            });
+            policy.withRetry(Retry.times(1).onTimeout()).call(() -> reserve.apply(attempts.incrementAndGet() == 1 ? 3 : 1));
+
+            assertThat(held).hasValue(2);
         });
     }
 

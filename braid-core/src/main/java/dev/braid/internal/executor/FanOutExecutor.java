@@ -3,9 +3,7 @@ package dev.braid.internal.executor;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextPropagators;
-import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.RunPlan;
-import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -191,10 +189,9 @@ public final class FanOutExecutor extends AbstractExecutorService {
         }
     }
 
-    /** Reports a write that an invocation has left in place after it returned. Also logs it, because the executor may never be closed. */
+    /** Called if an invocation leaves a write in place after it has returned. */
     void onRefused(IllegalStateException exception) {
         refusal.compareAndSet(null, exception);
-        BraidLog.log(Level.ERROR, policy.label() + "'s executor did not undo the result of a cancelled task", exception);
     }
 
     @Override

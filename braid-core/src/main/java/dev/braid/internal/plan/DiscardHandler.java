@@ -118,6 +118,11 @@ public final class DiscardHandler {
         return this == NONE ? this : ofRules(rules.stream().map(rule -> rule.except(exempt))).with(state);
     }
 
+    /** Returns a handler with only the actions that the user has given for a type. */
+    public DiscardHandler withoutClosing() {
+        return closes ? ofRules(rules.stream().filter(rule -> !rule.action.equals(CLOSE))) : this;
+    }
+
     /** Returns whether the policy uses {@link dev.braid.FanOut#closingDiscarded()}. */
     public boolean closes() {
         return closes;
@@ -142,6 +147,17 @@ public final class DiscardHandler {
     public @Nullable Object undoActionOf(@Nullable Object value) {
         Rule rule = ruleOf(value);
         return rule != null && rule.effect == Effect.UNDO ? rule.action : null;
+    }
+
+    /** Returns the undo actions, to be compared by identity. */
+    public List<Object> undoActions() {
+        return rules.stream().filter(rule -> rule.effect == Effect.UNDO).<Object>map(Rule::action).toList();
+    }
+
+    /** Returns whether a result is an ID, and has no key function that overrides its value. */
+    public boolean comparesByValue(Object value) {
+        Rule rule = ruleOf(value);
+        return (rule == null || rule.key == null) && ResultIds.isComparedByValue(value);
     }
 
     /** Returns the key of the write that a result stands for, or null if it has none. An ID is its own key. May call user code. */

@@ -46,7 +46,7 @@ public final class UndeliveredResults implements LateResultOwner {
     @GuardedBy("this")
     private final IdentityHashMap<Object, Claims> claims = new IdentityHashMap<>(1);
 
-    /** The claims of late results without a key, since the last {@link #discardLateObjects}. */
+    /** The claims of late results other than IDs, since the last {@link #discardLateObjects}. */
     private final Queue<WriteClaim> lateObjects = new ConcurrentLinkedQueue<>();
 
     /** A task that keeps the claim of its result, because its caller asks for the results one by one, and perhaps repeatedly. */
@@ -170,7 +170,7 @@ public final class UndeliveredResults implements LateResultOwner {
         WriteClaim claim = writes().add(late, handlerOf(task));
         if (claim == null) {
             call.late.hold(late, handlerOf(task));
-        } else if (!claim.hasKey()) {
+        } else if (!handler.comparesByValue(late)) {
             lateObjects.add(claim);
         }
     }
@@ -185,7 +185,7 @@ public final class UndeliveredResults implements LateResultOwner {
         discardLate(task, late, WriteClaim::dropBeforeRetry);
     }
 
-    /** A write with a key waits for the end of the call, because another task may still return it. A stream may never end. */
+    /** An ID waits for the end of the call, because another task may still return it. A stream may never end. */
     private void discardLate(Object task, Object late, Consumer<WriteClaim> drop) {
         if (call.isRace) {
             hold(task, late);
@@ -194,12 +194,12 @@ public final class UndeliveredResults implements LateResultOwner {
         WriteClaim claim = writes().add(late, handlerOf(task));
         if (claim == null) {
             call.late.discard(late, handlerOf(task));
-        } else if (!claim.hasKey() || CurrentTask.requireWorker().run().streamsResults()) {
+        } else if (!handler.comparesByValue(late) || CurrentTask.requireWorker().run().streamsResults()) {
             drop.accept(claim);
         }
     }
 
-    /** Discards the late results so far, except those that have a key. */
+    /** Discards the late results so far, except for IDs. */
     public void discardLateObjects() {
         call.late.discardObjects();
         for (WriteClaim claim = lateObjects.poll(); claim != null; claim = lateObjects.poll()) {

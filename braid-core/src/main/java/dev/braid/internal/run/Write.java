@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What an undo action would undo, and the state that all its results share. Two instances are equal if they are one write: they have the
- * same action and equal keys, or they have no key and the same result. Only {@link Writes} changes the state, under its lock.
+ * same action, and equal keys or else the same result. Only {@link Writes} changes the state, under its lock.
  */
 final class Write {
 
@@ -97,12 +97,10 @@ final class Write {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        if (!(other instanceof Write that) || hash != that.hash) {
+        if (!(other instanceof Write that) || hash != that.hash || action != that.action) {
             return false;
         }
-        return key == null || that.key == null
-                ? hasKey() == that.hasKey() && result() == that.result()
-                : action == that.action && areEqual(key, that.key);
+        return key == null || that.key == null ? hasKey() == that.hasKey() && result() == that.result() : areEqual(key, that.key);
     }
 
     @Override

@@ -2,11 +2,14 @@ package dev.braid.internal.run;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.DiscardHandler;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
@@ -43,7 +46,7 @@ public final class Writes {
     @GuardedBy("this")
     private final UnkeyedWrites delivered = new UnkeyedWrites();
 
-    /** The remembered deliveries, oldest first. Keys are small, so a scope remembers more of them than of other objects. */
+    /** The remembered deliveries, oldest first. Keys are small, so scopes and pipelines remember more of them. */
     @GuardedBy("this")
     private final Queue<Write> recentKeys = new ArrayDeque<>(0);
 
@@ -59,6 +62,9 @@ public final class Writes {
     /** Whether nothing more will be delivered, so that no undo needs to wait for an equal object. */
     @GuardedBy("this")
     private boolean isFinishing;
+
+    @GuardedBy("this")
+    private boolean hasLeftWrite;
 
     @GuardedBy("this")
     private @Nullable Consumer<IllegalStateException> refusalListener;
@@ -77,10 +83,10 @@ public final class Writes {
         this(window, window);
     }
 
-    /** Remembers at least the last {@code window} deliveries from now on. */
-    public synchronized void widenTo(long window) {
-        keyWindow = Math.max(keyWindow, window);
-        objectWindow = Math.max(objectWindow, window);
+    /** Remembers at least the given numbers of deliveries with and without a key from now on. */
+    public synchronized void widenTo(long keys, long objects) {
+        keyWindow = Math.max(keyWindow, keys);
+        objectWindow = Math.max(objectWindow, objects);
     }
 
     /** Adds a pending result. Returns null if {@code handler} has no undo action for it. */
@@ -100,12 +106,6 @@ public final class Writes {
                 write.moveTo(pending);
             }
         }
-    }
-
-    /** Returns whether {@code result} is a write with a key. */
-    public boolean hasKey(Object result, DiscardHandler handler) {
-        Write write = writeOf(result, handler);
-        return write != null && write.hasKey();
     }
 
     /** Returns whether two results are one write. */
@@ -308,6 +308,10 @@ public final class Writes {
 
     private synchronized void leaveInPlace(Write write) {
         refuse(write);
+        if (!hasLeftWrite) { // the exception may never reach the caller, for example if another one has too many suppressed exceptions
+            hasLeftWrite = true;
+            BraidLog.log(Level.WARNING, "a discarded result was not undone", Objects.requireNonNull(refusal));
+        }
         write.stays = true;
         write.moveTo(null);
         forgetIfUnused(write);

@@ -357,6 +357,20 @@ class DiscardHandlersTest {
         assertThat(seen).hasSize(100);
     }
 
+    @ParameterizedTest
+    @EnumSource(Nesting.class)
+    void count_calls_the_release_action_of_an_enclosing_stage_but_does_not_close_for_it(Nesting nesting) {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> inner = nesting.around(producing(PLAIN, calls.open(1)));
+
+            producing(calls.handler("outer")).concat(inner).count();
+            producing(PLAIN.closingDiscarded()).concat(inner).count();
+
+            assertThat(calls.all).containsExactly("outer c1");
+        });
+    }
+
     @Test
     void count_closes_a_result_that_a_stage_with_closingDiscarded_has_passed_on() {
         inManySchedules(_ -> {

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.result;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.Writes;
@@ -17,7 +18,14 @@ public final class ResultOwner {
     private final DiscardHandler releases;
     private final DiscardHandler requested;
     private final boolean inBroadcast;
-    private final StageWrites writes;
+    private final StagePlace place;
+    private final long window;
+
+    /** Null until the stage has its first result. Written under the lock by that result's task, and read by all tasks. */
+    private volatile @Nullable StageWrites writes;
+
+    @GuardedBy("this")
+    private boolean isClosed;
 
     /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
     private final @Nullable DiscardHandler duplicateScope;
@@ -34,10 +42,10 @@ public final class ResultOwner {
      * @param own the handler of the stage's own policy
      * @param handler the handler for the stage's results, which falls back to the other handlers in scope
      * @param releases the actions of {@code handler} that only release a resource, for results that were skipped or counted
-     * @param requested the actions of {@code releases} that come from the stage's own policy or the pipeline's policy
+     * @param requested the actions of {@code releases} that {@code count()} calls: all but another stage's {@code closingDiscarded()}
      * @param kept the results kept by the nearest downstream {@code distinct} stage
      * @param inBroadcast whether other branches may have received the stage's inputs
-     * @param depth the number of downstream stages that may produce new results
+     * @param window the stage's window
      */
     ResultOwner(
             ResultTracker tracker,
@@ -47,8 +55,10 @@ public final class ResultOwner {
             DiscardHandler requested,
             @Nullable KeptResults kept,
             boolean inBroadcast,
-            int depth) {
-        this.writes = tracker.writesAt(depth);
+            StagePlace place,
+            long window) {
+        this.place = place;
+        this.window = handler.undoes() ? window : 0;
         this.tracker = tracker;
         this.handler = handler;
         this.releases = releases;
@@ -65,12 +75,27 @@ public final class ResultOwner {
     }
 
     public Writes writes() {
-        return writes.writes;
+        StageWrites known = writes;
+        return (known == null ? join() : known).writes;
     }
 
-    /** Called with the stage's window when it starts, and with the negative window when it is closed. */
-    public void addWindow(long window) {
-        writes.addWindow(window);
+    private synchronized StageWrites join() {
+        StageWrites known = writes;
+        if (known == null) {
+            known = tracker.writesOf(place.rankOf(handler));
+            known.addStage(window);
+            writes = known;
+        }
+        return known;
+    }
+
+    /** Called when the stage's tasks have finished. */
+    public synchronized void close() {
+        StageWrites known = writes;
+        if (known != null && !isClosed) {
+            isClosed = true;
+            known.removeStage(window);
+        }
     }
 
     /**
@@ -97,13 +122,13 @@ public final class ResultOwner {
     /**
      * Returns the key that identifies a result of this stage.
      *
-     * <p>A result with a write key is scoped to its write. For the other IDs, if a {@code distinct} stage follows, equal ones with the same
+     * <p>A result with an undo action is scoped to its write. For other IDs, if a {@code distinct} stage follows, equal ones with the same
      * handler count as one result. Otherwise, releasing one ID could release an equal ID that {@code distinct} had yet to keep. Without
      * {@code distinct}, an ID is scoped to this stage, because two stages may return the same number for different resources. Any other
      * object is compared by identity, regardless of which stage returns it.
      */
     ResultKey keyOf(Object value, @Nullable WriteClaim claim) {
-        if (claim != null && claim.hasKey()) {
+        if (claim != null) {
             return ResultKey.byIdentity(value, claim.write());
         }
         if (duplicateScope != null && ResultIds.isComparedByValue(value)) {
@@ -112,9 +137,9 @@ public final class ResultOwner {
         return ResultKey.byIdentity(value, ResultIds.isId(value) ? this : null);
     }
 
-    /** Returns whether {@code value} is an ID or a write that a later {@code distinct} may yet keep, if another task returns it too. */
+    /** Returns whether {@code value} is an ID that a downstream {@code distinct} stage may yet keep, if another task returns it too. */
     public boolean isComparedByDistinct(Object value) {
-        return duplicateScope != null && (handler.undoes(value) ? writes().hasKey(value, handler) : ResultIds.isComparedByValue(value));
+        return duplicateScope != null && handler.comparesByValue(value);
     }
 
     /** Called when the stage's function passes on an earlier stage's results. */
@@ -125,8 +150,8 @@ public final class ResultOwner {
     }
 
     /**
-     * Returns whether the stage's policy or the pipeline's has a release action for {@code value}. A stage that has none may return an
-     * object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.
+     * Returns whether {@code count()} may release {@code value}. A stage that did not ask for that may return an object that its tasks
+     * still share, such as the {@code PrintWriter} returned by {@code printf}.
      */
     boolean requestsRelease(Object value) {
         return requested.handles(value);

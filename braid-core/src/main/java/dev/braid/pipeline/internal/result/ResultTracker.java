@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +41,11 @@ public final class ResultTracker {
     @GuardedBy("this")
     private boolean finished;
 
-    /** The writes of the stages, by the number of producers downstream of them. */
-    private final Map<Integer, StageWrites> writes = new ConcurrentSkipListMap<>();
+    /** The writes of the stages that have produced a result. */
+    private final Map<StagePlace.Rank, StageWrites> writes = new ConcurrentHashMap<>();
 
-    StageWrites writesAt(int depth) {
-        return writes.computeIfAbsent(depth, _ -> new StageWrites());
+    StageWrites writesOf(StagePlace.Rank rank) {
+        return writes.computeIfAbsent(rank, _ -> new StageWrites());
     }
 
     /** Returns the pending result for an object that a task has returned, with one new reference. */
@@ -214,7 +214,7 @@ public final class ResultTracker {
             finished = true;
         }
         if (writes.isEmpty()) {
-            return null; // no stage has a handler
+            return null; // no result has had a handler
         }
         settleAll(PendingResult::isDelivered); // first, so that the others are compared with them
         writes.values().forEach(each -> each.writes.stopDelivering());

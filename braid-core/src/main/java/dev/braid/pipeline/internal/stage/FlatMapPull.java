@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.pipeline.internal.graph.AbortFlag;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.ElementOrigin;
@@ -15,6 +16,7 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageFailures;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +56,9 @@ public final class FlatMapPull extends FusedPull {
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {
         StageDescription.Opener opener = (opening, _) -> {
             ElementOrigin ofInput = opening.origin().newInput();
-            Pull upstream = opening.withDiscards(opening.discards().upstreamOfProducer()).withOrigin(ofInput).open(input);
-            return new FlatMapPull(upstream, ofInput, opening, function);
+            DiscardScope discards = opening.discards().upstreamOfProducer(DiscardHandler.NONE);
+            Pull upstream = opening.withDiscards(discards).withOrigin(ofInput).open(input);
+            return new FlatMapPull(upstream, ofInput, opening.withDiscards(opening.discards().fedBy(discards)), function);
         };
         return StageDescription.of("flatMap", input, opener, Trait.READS_LATER);
     }

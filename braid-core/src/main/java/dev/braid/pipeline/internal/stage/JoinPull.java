@@ -10,6 +10,7 @@ import dev.braid.pipeline.internal.graph.SplitterStage;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.List;
 
 /**
@@ -39,13 +40,16 @@ final class JoinPull extends Pull {
         StageDescription.Opener opener = (opening, capacity) -> {
             Branches branches = opening.register(splitter, factory.open(opening.forStage(splitter), edges));
             ElementOrigin ofInput = opening.origin().newInput();
-            OpeningContext inner = opening.withBranches(splitter, branches).withOrigin(opening.origin().newInner(ofInput));
+            DiscardScope discards = opening.discards().upstreamOfSplit();
+            OpeningContext inner = opening.withDiscards(opening.discards().fedBy(discards))
+                    .withBranches(splitter, branches)
+                    .withOrigin(opening.origin().newInner(ofInput));
             if (!areAllRead) {
                 inner = inner.withUnreadBranches(branches);
                 branches.setLaterReaders(inner.unreadBranches());
             }
             Pull pull = inner.open(joined, capacity);
-            branches.openInput(opening.withOrigin(ofInput), splitter.input());
+            branches.openInput(opening.withOrigin(ofInput).withDiscards(discards), splitter.input());
             return new JoinPull(branches, pull);
         };
         Trait[] traits = joined.unnamed().has(Trait.FILLED_BY_TASK) ? new Trait[] {Trait.FILLED_BY_TASK} : new Trait[0];
