@@ -141,7 +141,7 @@ class EqualWritesTest {
             List<Integer> both = List.of(1, 2);
             Pipeline<Object> stage = Pipeline.from(both).parallel(policy, task);
             Pipeline<Object> merged = Pipeline.of(1).parallel(policy, task).merge(Pipeline.of(2).parallel(policy, task));
-            Object unused = switch (this) {
+            Object _ = switch (this) {
                 case HEDGE -> hedging.call(() -> hedged.apply(0));
                 case HEDGED_STREAM -> first(hedging.toleratingAll().stream(List.of(0), hedged));
                 case HEDGED_STAGE -> Pipeline.of(0).parallel(hedging.toleratingAll(), hedged).count();
@@ -167,7 +167,7 @@ class EqualWritesTest {
                     CompletionQueue<Object, Exception> queue = scope.completionQueue();
                     both.forEach(each -> queue.fork(each, task));
                     var _ = queue.next();
-                    return null;
+                    return "done";
                 });
                 case PARTS, PARTS_WITH_POLICIES -> policy.parts(parts -> {
                     FanOut own = FanOut.unlimited();
@@ -175,7 +175,7 @@ class EqualWritesTest {
                     var _ = this == PARTS ? parts.optional("2", () -> task.apply(2)) : parts.optional("2", own, () -> task.apply(2));
                     var _ = needed.or("none");
                     parts.cancelOptional();
-                    return null;
+                    return "done";
                 });
                 case ANY -> stage.any(_ -> true);
                 case FOR_EACH, PARALLEL_FOR_EACH, FOR_EACH_ON_CALLER -> consume(stage.take(1));
@@ -282,7 +282,7 @@ class EqualWritesTest {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContainingAll("OrderId", REMEDY, "result -> new Object()");
 
-            assertThat(undone).hasSize(form.deliversAtEnd() ? 2 : 0);
+            assertThat(undone).filteredOn(OrderId.class::isInstance).hasSize(form.deliversAtEnd() ? 2 : 0);
         });
     }
 
@@ -539,7 +539,7 @@ class EqualWritesTest {
                 case NONE -> stages.apply(input);
                 case FLAT_MAP -> input.flatMap(each -> stages.apply(Pipeline.of(each)));
                 case GROUP_BY -> input.groupBy(_ -> 0, 1, (_, group) -> stages.apply(group));
-                case BALANCE -> input.balance(2, stages::apply);
+                case BALANCE -> input.balance(2, stages);
                 case BROADCAST -> input.broadcast(1, branches -> stages.apply(branches.getFirst()));
             };
         }
@@ -605,8 +605,28 @@ class EqualWritesTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECORD")
+    void a_late_part_does_not_undo_a_write_that_a_running_part_is_about_to_return(Result result) {
+        inFewSchedules(_ -> {
+            List<Object> undone = new ArrayList<>();
+            FanOut timed = FanOut.limit(1).withTaskTimeout(ofSeconds(1)).discardingLateResults();
+            TaskFunction<Integer, Object, Exception> write = seconds -> Context.shielded().call(() -> {
+                sleep(seconds);
+                return result.ofRow.apply(7);
+            });
+
+            result.undoingInto(undone).parts(parts -> {
+                var _ = parts.required("slow", () -> write.apply(3));
+                return parts.optional("late", timed, () -> write.apply(2)).or("none");
+            });
+
+            assertThat(undone.size()).isZero();
+        });
+    }
+
     @Test
-    void a_late_reservation_with_a_key_is_undone_before_its_retry_and_whenever_a_scope_has_waited() {
+    void a_late_reservation_with_a_key_is_undone_before_its_retry_and_after_a_join() {
         inFewSchedules(_ -> {
             var held = new AtomicInteger();
             var attempts = new AtomicInteger();

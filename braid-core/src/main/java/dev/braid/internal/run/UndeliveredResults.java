@@ -46,8 +46,10 @@ public final class UndeliveredResults implements LateResultOwner {
     @GuardedBy("this")
     private final IdentityHashMap<Object, Claims> claims = new IdentityHashMap<>(1);
 
-    /** The claims of late results other than IDs, since the last {@link #discardLateObjects}. */
+    /** The claims of the late results that are held, other than IDs: those without a key, and those with one. */
     private final Queue<WriteClaim> lateObjects = new ConcurrentLinkedQueue<>();
+
+    private final Queue<WriteClaim> lateKeys = new ConcurrentLinkedQueue<>();
 
     /** A task that keeps the claim of its result, because its caller asks for the results one by one, and perhaps repeatedly. */
     public interface ClaimHolder {
@@ -171,7 +173,7 @@ public final class UndeliveredResults implements LateResultOwner {
         if (claim == null) {
             call.late.hold(late, handlerOf(task));
         } else if (!handler.comparesByValue(late)) {
-            lateObjects.add(claim);
+            (claim.hasKey() ? lateKeys : lateObjects).add(claim);
         }
     }
 
@@ -199,10 +201,19 @@ public final class UndeliveredResults implements LateResultOwner {
         }
     }
 
-    /** Discards the late results so far, except for IDs. */
+    /** Discards the late results so far, except for IDs and results with a key, which a running task may still return. */
     public void discardLateObjects() {
         call.late.discardObjects();
-        for (WriteClaim claim = lateObjects.poll(); claim != null; claim = lateObjects.poll()) {
+        dropAll(lateObjects);
+    }
+
+    /** Discards the late results that have a key function. Called when no task is running. */
+    public void discardLateKeys() {
+        dropAll(lateKeys);
+    }
+
+    private static void dropAll(Queue<WriteClaim> claims) {
+        for (WriteClaim claim = claims.poll(); claim != null; claim = claims.poll()) {
             claim.drop();
         }
     }

@@ -100,7 +100,10 @@ final class Write {
         if (!(other instanceof Write that) || hash != that.hash || action != that.action) {
             return false;
         }
-        return key == null || that.key == null ? hasKey() == that.hasKey() && result() == that.result() : areEqual(key, that.key);
+        if (key != null && that.key != null) {
+            return areEqual(key, that.key);
+        }
+        return key == null && that.key == null && result() == that.result();
     }
 
     @Override

@@ -6,13 +6,13 @@ import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.DiscardHandler;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,9 +288,7 @@ public final class Writes {
             leaveInPlace(write);
             return List.of();
         }
-        if (!isDue) {
-            forgetIfUnused(write);
-        }
+        forgetIfUnused(write);
         if (!isDue && waiting.isEmpty()) {
             return List.of();
         }
@@ -298,10 +296,7 @@ public final class Writes {
             write.moveTo(isDue ? waiting : write.set);
             return List.of();
         }
-        List<Write> due = new ArrayList<>(waiting.allEqual(write));
-        if (isDue) {
-            due.add(write);
-        }
+        List<Write> due = Stream.concat(waiting.allEqual(write).stream(), Stream.of(write).filter(_ -> isDue)).toList();
         due.forEach(this::markUndone);
         return due;
     }
