@@ -39,7 +39,7 @@ public final class UndeliveredResults implements LateResultOwner {
     public static final UndeliveredResults NONE = of(DiscardHandler.NONE, new Writes(0));
 
     private final DiscardHandler handler;
-    private final CallState call;
+    private final SharedByRuns call;
     private final ResultsToRelease toRelease = new ResultsToRelease();
 
     /** The claims of the undelivered results, unless their tasks hold them. */
@@ -62,7 +62,7 @@ public final class UndeliveredResults implements LateResultOwner {
     private record Claims(WriteClaim first, @Nullable Claims rest) {}
 
     /** What the runs of one call share. Only {@code invokeAll} and {@code invokeAny} have several. */
-    private static final class CallState {
+    private static final class SharedByRuns {
 
         final LateResults late = new LateResults();
         final Writes writes;
@@ -74,13 +74,13 @@ public final class UndeliveredResults implements LateResultOwner {
         /** Whether a result that is discarded early could turn out to be the winner's; set before any task is submitted. */
         boolean isRace;
 
-        CallState(Writes writes, Consumer<Writes> atEnd) {
+        SharedByRuns(Writes writes, Consumer<Writes> atEnd) {
             this.writes = writes;
             this.atEnd = atEnd;
         }
     }
 
-    private UndeliveredResults(DiscardHandler handler, CallState call) {
+    private UndeliveredResults(DiscardHandler handler, SharedByRuns call) {
         this.handler = handler;
         this.call = call;
     }
@@ -92,13 +92,13 @@ public final class UndeliveredResults implements LateResultOwner {
 
     /** Returns an instance for a call with these writes. It can track results with handlers of their own even without {@code handler}. */
     public static UndeliveredResults of(DiscardHandler handler, Writes writes) {
-        return new UndeliveredResults(handler, new CallState(writes, Writes::dropRest));
+        return new UndeliveredResults(handler, new SharedByRuns(writes, Writes::dropRest));
     }
 
     /** Returns an instance for the attempts of a part with its own policy. Its writes are compared with those of the other parts. */
     public UndeliveredResults forPart(RunPlan plan) {
         DiscardHandler ofPart = plan.discardHandler();
-        return ofPart == DiscardHandler.NONE ? NONE : new UndeliveredResults(ofPart, new CallState(writes(), _ -> {}));
+        return ofPart == DiscardHandler.NONE ? NONE : new UndeliveredResults(ofPart, new SharedByRuns(writes(), _ -> {}));
     }
 
     /** Returns an instance for one task of an executor's call. The last one to {@link #discardRest} discards the call's late results. */

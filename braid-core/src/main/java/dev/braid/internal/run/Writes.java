@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.Write.UnkeyedWrites;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

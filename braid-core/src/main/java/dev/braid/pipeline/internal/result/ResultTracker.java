@@ -42,9 +42,9 @@ public final class ResultTracker {
     private boolean finished;
 
     /** The writes of the stages that have produced a result. */
-    private final Map<StagePlace.Rank, StageWrites> writes = new ConcurrentHashMap<>();
+    private final Map<StagePlace.StageRank, StageWrites> writes = new ConcurrentHashMap<>();
 
-    StageWrites writesOf(StagePlace.Rank rank) {
+    StageWrites writesOf(StagePlace.StageRank rank) {
         return writes.computeIfAbsent(rank, _ -> new StageWrites());
     }
 

@@ -9,9 +9,9 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a stage lies among the stages that share its undo action. Stages with the same {@link Rank} compare their writes, as the inputs of
- * a {@code merge} do. A stage that feeds another has a different rank. Otherwise, a function that receives order 7 and returns it as paid
- * would have delivered that write, and its result could never be undone.
+ * Where a stage lies among the stages that share its undo action. Stages with the same {@linkplain StageRank rank} compare their writes, as
+ * the inputs of a {@code merge} do. A stage that feeds another has a different rank. Otherwise, a function that receives order 7 and
+ * returns it as paid would have delivered that write, and its result could never be undone.
  *
  * @param into the nearest downstream input, into which the stage's results flow
  * @param from the input of the {@code flatMap}, {@code groupBy} or branching stage that the stage is nested in
@@ -26,7 +26,7 @@ record StagePlace(@Nullable StageFeed into, @Nullable StageFeed from) {
      * @param downstream the number of later parallel stages with the same action
      * @param generation one more than that of the stages with the same action that feed the enclosing stages, or 0 if there are none
      */
-    record Rank(int downstream, int generation) {}
+    record StageRank(int downstream, int generation) {}
 
     /** The input of a stage that may produce new results. */
     private static final class StageFeed {
@@ -64,7 +64,7 @@ record StagePlace(@Nullable StageFeed into, @Nullable StageFeed from) {
     }
 
     /** Returns the rank of a stage with the handler {@code own}. Called for its first result, when the stages that feed it have theirs. */
-    Rank rankOf(DiscardHandler own) {
+    StageRank rankOf(DiscardHandler own) {
         List<Object> actions = own.undoActions();
         int generation = 0;
         int downstream = 0;
@@ -79,6 +79,6 @@ record StagePlace(@Nullable StageFeed into, @Nullable StageFeed from) {
                 feed.raise(action, generation + 1);
             }
         }
-        return new Rank(downstream, generation);
+        return new StageRank(downstream, generation);
     }
 }
