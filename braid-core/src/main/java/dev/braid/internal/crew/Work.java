@@ -6,7 +6,7 @@ public interface Work extends CrewListener {
     /** Closes the source if a cancellation is about to close it, so that no more elements are taken in the meantime. */
     default void closeSourceIfStopping() {}
 
-    /** Called when a claim has thrown, before {@link #onNoTask}. */
+    /** Called when a claim has thrown, before {@link #onNoTask}, by the thread that has read the source. */
     default void onSourceThrew(Worker worker, Throwable thrown) {
         onThreadFailed(thrown);
     }

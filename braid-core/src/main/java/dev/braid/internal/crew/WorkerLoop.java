@@ -192,7 +192,12 @@ public final class WorkerLoop implements Runnable {
         }
         var call = new DelegatedCall<@Nullable Object>(worker, crew.settings().interrupts(), this::attachThread, () -> {
             work.closeSourceIfStopping();
-            return input.get();
+            try {
+                return input.get();
+            } catch (Throwable thrown) {
+                work.onSourceThrew(worker, thrown); // until the worker's own thread resumes, a later failure could overtake this one
+                return null;
+            }
         });
         return call.await(readers.delegate(), call);
     }
