@@ -20,6 +20,11 @@ final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
     }
 
     @Override
+    public boolean publishes(Object task, Throwable failure) {
+        return true;
+    }
+
+    @Override
     public void onFailed(Object task, long index, Throwable failure) {
         ((SubmittedTask) task).fail(failure);
     }

@@ -74,6 +74,11 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
+    /** Returns whether {@link #onFailed} passes {@code failure} to user code at once, and lets the run continue. */
+    public boolean publishes(Object task, Throwable failure) {
+        return false;
+    }
+
     /** Returns whether this fan-in implements {@link #tryCutOff}. */
     public boolean cutsOffTasks() {
         return false;

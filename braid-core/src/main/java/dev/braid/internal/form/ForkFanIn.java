@@ -18,6 +18,11 @@ public final class ForkFanIn extends FanIn<@Nullable Object, @Nullable Object> {
     }
 
     @Override
+    public boolean publishes(Object task, Throwable failure) {
+        return fork(task).tolerates(failure);
+    }
+
+    @Override
     public void onFailed(Object task, long index, Throwable failure) {
         fork(task).onFailed(failure, control().attempts());
         if (!fork(task).tolerates(failure)) {

@@ -35,6 +35,11 @@ sealed class ParallelFanIn extends BufferingFanIn<Object> permits OrderedFailure
     }
 
     @Override
+    public boolean publishes(Object task, Throwable failure) {
+        return delivery.includesAllFailures();
+    }
+
+    @Override
     public void onFailed(Object task, long index, Throwable failure) {
         if (!delivery.includesAllFailures() && !control().tolerates(failure)) {
             control().fail(failure);
