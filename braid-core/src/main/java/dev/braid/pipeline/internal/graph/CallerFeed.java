@@ -122,6 +122,7 @@ final class CallerFeed extends Pull {
             queue.clear();
             closing.addSecondary(failure.getAndSet(null));
             upstream.close(closing);
+            caller.remove(this);
             return;
         }
         try {
@@ -142,6 +143,7 @@ final class CallerFeed extends Pull {
                 done.signal();
             }
         });
+        caller.add(this);
         caller.wake();
         done.await();
     }

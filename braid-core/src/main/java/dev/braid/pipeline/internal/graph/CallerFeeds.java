@@ -8,7 +8,8 @@ import dev.braid.internal.host.Watchdog;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.text.Durations;
 import java.lang.System.Logger.Level;
-import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -25,10 +26,12 @@ final class CallerFeeds extends Watchdog {
     private final Host host;
     private final RunPlan plan;
     private final long graceNanos;
-    private final List<CallerFeed> feeds = new CopyOnWriteArrayList<>();
+
+    /** The feeds that have been started and not closed. Polling all feeds for each result would make a long {@code concat} quadratic. */
+    private final CopyOnWriteArrayList<CallerFeed> feeds = new CopyOnWriteArrayList<>();
 
     /** Each returns whether results, or a failure, are waiting for the caller. */
-    private final List<BooleanSupplier> outputs = new CopyOnWriteArrayList<>();
+    private final Queue<BooleanSupplier> outputs = new ConcurrentLinkedQueue<>();
 
     /** When the current read started; written by the caller, and read by the timer. */
     private volatile long servingSince = NOT_SERVING;
@@ -41,9 +44,26 @@ final class CallerFeeds extends Watchdog {
         outputs.add(hasResults);
     }
 
-    void add(CallerFeed feed, BooleanSupplier hasResults) {
-        feeds.add(feed);
+    void addOutput(BooleanSupplier hasResults) {
         outputs.add(hasResults);
+    }
+
+    /** Starts polling {@code feed}, which has just queued a request. */
+    void add(CallerFeed feed) {
+        feeds.addIfAbsent(feed);
+    }
+
+    /** Stops polling a feed that has been closed, unless it has another request. Called by the caller. */
+    void remove(CallerFeed feed) {
+        feeds.remove(feed);
+        if (feed.needsCaller()) { // checked last, because the thread that queued the request may have found the feed still present
+            add(feed);
+        }
+    }
+
+    /** Returns how many feeds {@link #serveOnce} polls. */
+    int size() {
+        return feeds.size();
     }
 
     boolean isCurrentThread() {
