@@ -35,6 +35,9 @@ public final class Segment {
 
     private final DeadlockDetector deadlocks;
 
+    /** The number of thread boundaries between this segment and the sink. */
+    final int depth;
+
     /** Null unless the run's sink is {@code forEachOnCaller}. Written before any stage is opened. */
     @Nullable CallerFeeds feeds;
 
@@ -105,12 +108,14 @@ public final class Segment {
     /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
+        this.depth = 0;
         this.reader = null;
     }
 
     /** Creates a segment whose threads are started on demand by the thread of {@code starter}. */
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
+        this.depth = starter.depth + 1;
         this.feeds = starter.feeds;
         this.reader = feeds != null && feeds.isCurrentThread() ? starter : null;
         this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
