@@ -3,6 +3,7 @@ package dev.braid.property;
 import static dev.braid.property.TreeFixtures.COLLECTION;
 import static dev.braid.property.TreeFixtures.UNLIMITED;
 import static dev.braid.property.TreeFixtures.map;
+import static dev.braid.property.TreeFixtures.retriedAfterTimeout;
 import static dev.braid.property.TreeFixtures.task;
 import static dev.braid.property.TreeFixtures.tree;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,6 +89,34 @@ class CancellationRaceTest {
 
         for (long schedule = 0; schedule < 1_000; schedule++) {
             assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
+    /** After a timeout, the retry runs on a new thread. The run may be cancelled while that thread starts. */
+    @Test
+    void P3_a_retry_on_a_new_thread_does_not_start_after_a_cancellation() {
+        var run = map(retriedAfterTimeout(5, 1, 0), COLLECTION, task(new Step.Yield(), new Step.Sleep(5)));
+        var cancel = new Tree.ExternalEvent(5, Tree.ExternalEvent.Action.CANCEL_THE_ROOT);
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            assertThat(Player.play(new Tree(run, List.of(cancel), schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
+    /** An element that waits for its key has already been taken from the iterator, but must not reach the function in a cancelled run. */
+    @Test
+    void P3_the_next_task_of_a_key_does_not_start_if_a_failure_and_a_cancellation_coincide() {
+        var policy = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false, true));
+        var iterator = new Source(Source.Kind.ITERATOR, Source.Behavior.PLAIN, 0);
+        var fails = new Tree.Body(List.of(new Step.IgnoreInterrupts(2)), Tree.End.THROWS_CHECKED);
+        var run = new Run(Form.OUTCOMES, 0, policy, iterator, false, List.of(task(), task(), fails, task()));
+        var cancel = new Tree.ExternalEvent(2, Tree.ExternalEvent.Action.CANCEL_THE_ROOT);
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            Trace trace = Player.play(new Tree(run, List.of(cancel), schedule));
+
+            assertThat(trace.violations()).as("schedule %d", schedule).isEmpty();
+            assertThat(trace.events()).as("schedule %d", schedule).noneMatch(event -> event.task() == 3);
         }
     }
 

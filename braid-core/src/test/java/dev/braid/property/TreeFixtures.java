@@ -22,6 +22,14 @@ final class TreeFixtures {
         return new Tree(run, List.of(), schedule);
     }
 
+    /** Returns a policy with a task timeout, and retries after a fixed backoff. */
+    static Policy retriedAfterTimeout(int timeoutMillis, int retries, int backoffMillis) {
+        var backoff = backoffMillis == 0 ? AttemptPolicy.Backoff.NONE : AttemptPolicy.Backoff.FIXED;
+        var retry = new AttemptPolicy.RetryPolicy(retries, backoff, backoffMillis, AttemptPolicy.RetryCondition.ALL, false, false);
+        var timed = new Policy(0, false, true, 0, timeoutMillis, 0, 0, ObserverKind.CHECKS, 1);
+        return timed.withAttemptPolicy(new AttemptPolicy(retry, 0, 0, false));
+    }
+
     /** Returns a {@code map} over a collection, with no concurrency limit. */
     static Run map(Body... tasks) {
         return map(UNLIMITED, COLLECTION, tasks);
