@@ -52,7 +52,7 @@ final class Attempt {
         this.task = task;
         this.round = round;
         this.startedAt = now;
-        this.lateness = task == BLOCK ? call.latenessOfCaller() : new LatenessModel(call.run().policy());
+        this.lateness = task == BLOCK ? call.latenessOfCaller() : new LatenessModel(call);
     }
 
     LatenessModel lateness() {

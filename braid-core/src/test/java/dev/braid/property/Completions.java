@@ -34,9 +34,13 @@ final class Completions {
         }
     }
 
+    /** The trace positions between which the outcome of a retry on a new thread was on its way to the task's own thread. */
+    private record HandOver(int from, int to) {}
+
     private final Call call;
     private final Run run;
     private final List<Completion> completions = new ArrayList<>();
+    private final List<HandOver> handOvers = new ArrayList<>();
     private int succeeded;
 
     Completions(Call call) {
@@ -54,6 +58,16 @@ final class Completions {
         if (end.thrown() == null) {
             succeeded++;
         }
+    }
+
+    void addHandOver(int from, int to) {
+        handOvers.add(new HandOver(from, to));
+    }
+
+    /** Returns whether a completion fell into the handover of another. The run may then have recorded either one first. */
+    boolean hasOverlap() {
+        return handOvers.stream()
+                .anyMatch(each -> completions.stream().anyMatch(end -> end.position() > each.from() && end.position() < each.to()));
     }
 
     List<Completion> all() {

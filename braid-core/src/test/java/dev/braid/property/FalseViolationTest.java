@@ -2,6 +2,8 @@ package dev.braid.property;
 
 import static dev.braid.property.TreeFixtures.COLLECTION;
 import static dev.braid.property.TreeFixtures.UNLIMITED;
+import static dev.braid.property.TreeFixtures.map;
+import static dev.braid.property.TreeFixtures.retriedAfterTimeout;
 import static dev.braid.property.TreeFixtures.task;
 import static dev.braid.property.TreeFixtures.tree;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,5 +51,33 @@ class FalseViolationTest {
         var tasks = List.of(task(), task(), task(), task(new Step.Sleep(5)), task(new Step.Compute(1), new Step.NestedRun(scope)), task());
 
         assertThat(Player.play(tree(new Run(Form.COLLECT, 0, hedged, COLLECTION, false, tasks), -27_718)).violations()).isEmpty();
+    }
+
+    /** A timeout that expires inside a shield forbids a retry, even if the shield is in a task of a nested call. */
+    @Test
+    void an_attempt_that_times_out_in_the_shield_of_a_nested_task_is_not_retried() {
+        var payment = map(task(new Step.Shield(List.of(new Step.Sleep(2)))));
+        var run = new Run(Form.OUTCOMES, 0, retriedAfterTimeout(1, 1, 0), COLLECTION, false, List.of(task(new Step.NestedRun(payment))));
+
+        for (long schedule = 0; schedule < 200; schedule++) {
+            Trace trace = Player.play(tree(run, schedule));
+
+            assertThat(trace.violations()).as("schedule %d", schedule).isEmpty();
+            assertThat(trace.events()).as("schedule %d", schedule).noneMatch(event -> event.what().equals("begins attempt 2"));
+        }
+    }
+
+    /**
+     * After a timeout, a retry runs on a new thread, and the task's own thread records the outcome. Another task may fail in between, and
+     * its failure is then the first to be recorded.
+     */
+    @Test
+    void P2_a_task_whose_retry_ran_on_a_new_thread_fails_when_its_own_thread_resumes() {
+        var fails = new Tree.Body(List.of(), Tree.End.THROWS_CHECKED);
+        var run = map(retriedAfterTimeout(5, 2, 10), COLLECTION, fails, task(new Step.Sleep(10)));
+
+        for (long schedule = -1_000; schedule < 0; schedule++) {
+            assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
     }
 }

@@ -13,14 +13,17 @@ import dev.braid.property.AttemptPolicy.LateResults;
  */
 final class LatenessModel {
 
+    private final Call call;
     private final Tree.Policy policy;
     private boolean ranShield;
     private boolean wasCancelledInShield;
+    private boolean wasCancelledInNestedShield;
     private boolean cancelledItself;
     private boolean ranPartialCall;
 
-    LatenessModel(Tree.Policy policy) {
-        this.policy = policy;
+    LatenessModel(Call call) {
+        this.call = call;
+        this.policy = call.run().policy();
     }
 
     /** Runs a shield that is not nested in another shield of the same task. */
@@ -30,8 +33,16 @@ final class LatenessModel {
         try {
             shield.run();
         } finally {
-            wasCancelledInShield |= wasLive && hasCancellation();
+            if (wasLive && hasCancellation()) {
+                wasCancelledInShield = true;
+                call.recordCancelInShield();
+            }
         }
+    }
+
+    /** Records that this attempt's own cancellation has found a task of a nested call inside a shield. */
+    void onCancelledInNestedShield() {
+        wasCancelledInNestedShield = true;
     }
 
     void cancelScope(Runnable cancel) {
@@ -62,6 +73,9 @@ final class LatenessModel {
 
     /** Returns whether a retry is forbidden after this attempt has timed out. */
     boolean forbidsRetry(Attempt attempt) {
+        if (wasCancelledInNestedShield && !attempt.isSuccess()) {
+            return true;
+        }
         LateResults late = policy.attemptPolicy().late();
         boolean isDefault = late == LateResults.DEFAULT || late == LateResults.DEFAULT_WITH_ACTION;
         return wasCancelledInShield

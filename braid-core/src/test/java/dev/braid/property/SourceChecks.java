@@ -14,9 +14,6 @@ final class SourceChecks {
     /** The number of tasks that the source has produced. */
     private int pulled;
 
-    /** Whether the source has thrown on a thread that was reading for a worker, so that the run learns of it only later. */
-    private boolean hasFailedElsewhere;
-
     SourceChecks(Call call) {
         this.call = call;
     }
@@ -52,7 +49,7 @@ final class SourceChecks {
      * returns, unless a per-key limit withholds it. Any other task may start only if the run has not been stopped.
      */
     void requireMayBegin(int task) {
-        if (task < pulled && (hasFailedElsewhere || !call.keyChecks().withholdsElements())) {
+        if (task < pulled && !call.keyChecks().withholdsElements()) {
             call.require(!call.hasReturned(), "P1 nothing starts after the return", task);
         } else {
             call.requireOpen(task);
@@ -62,7 +59,6 @@ final class SourceChecks {
     /** Records that the source has thrown. */
     void pullFailed(Throwable thrown) {
         busy = false;
-        hasFailedElsewhere = call.run().policy().threadPerTask();
         call.sourceThrows(thrown);
     }
 
@@ -77,10 +73,6 @@ final class SourceChecks {
             call.require(wasCalled ? call.hasChildren() || !unstarted.contains(task) : unstarted.contains(task),
                     "P3 an element that was pulled either reaches the function or is returned as unstarted", task, unstarted);
         }
-    }
-
-    boolean hasFailedElsewhere() {
-        return hasFailedElsewhere;
     }
 
     boolean isBusy() {
