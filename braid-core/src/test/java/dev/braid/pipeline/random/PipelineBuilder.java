@@ -180,9 +180,14 @@ final class PipelineBuilder {
                                 (one, other) -> join(split.joinKind(), branch(one, split.first()), branch(other, split.second()), fn));
             }
             case Stage.UniformBranches(boolean balance, int n, Fn fn, List<Stage> branch) -> balance
-                    ? in.balance(n, start -> branch(start, branch))
+                    ? in.balance(n, start -> mayStopEarly(branch(start, branch), fn))
                     : in.groupByEvicting(element -> fn.bucketOf(callAndGetValue(fn, element), 4), n, (_, start) -> branch(start, branch));
         };
+    }
+
+    /** Adds a stage that never stops to half of the branches, because {@code balance} then runs its input in a task. */
+    private static Pipeline<Element> mayStopEarly(Pipeline<Element> branch, Fn fn) {
+        return fn.id() % 2 == 0 ? branch.take(Long.MAX_VALUE) : branch;
     }
 
     /** Simulates a call to the function, which may sleep or fail for this element, and returns the element's value. */
@@ -250,7 +255,7 @@ final class PipelineBuilder {
                 return new Element(fn.recovered(tag(thrown)));
             });
             case DROP_FAILED -> in.dropFailed(thrown -> monitor.call(fn, tag(thrown).hashCode(), 1));
-            case MAP_ERROR -> in.mapError(thrown -> new InjectedFailure("m:" + tag(thrown)));
+            case MAP_ERROR -> in.mapError(thrown -> new InjectedFailure(RunMonitor.mappedTag(tag(thrown))));
         };
     }
 

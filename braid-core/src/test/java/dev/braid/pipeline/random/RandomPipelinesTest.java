@@ -1,5 +1,7 @@
 package dev.braid.pipeline.random;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.braid.pipeline.random.Graph.Stage;
 import dev.braid.pipeline.random.Scenario.Cancellation;
 import dev.braid.pipeline.random.Scenario.Sink;
@@ -7,6 +9,7 @@ import dev.braid.test.internal.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +37,8 @@ class RandomPipelinesTest {
 
     private static final int SHRINKS = 2_000;
 
+    private static final Stage MAP_ERROR = new Stage.FailureStage(Stage.FailureStage.Form.MAP_ERROR, Fn.plain(2));
+
     @Test
     @Timeout(3_600)
     void P1_to_P10_hold_for_random_pipelines_and_their_results_match_the_reference_model() {
@@ -45,6 +50,32 @@ class RandomPipelinesTest {
                 throw new AssertionError(report(seed, scenario, violations));
             }
         }
+    }
+
+    /** The reader of a branch reports the deadlock, so the exception passes through the stages of that branch. */
+    @Test
+    void a_mapError_in_a_branch_may_translate_the_report_of_a_deadlock() {
+        var split = new Stage.Split(true, Fn.plain(3), List.of(MAP_ERROR), List.of(), Graph.JoinKind.CONCAT);
+
+        assertThat(violations(split)).isEmpty();
+    }
+
+    /** The reader in the cycle is waiting for a parallel stage, where it cannot be failed. The reader of the buffer is failed instead. */
+    @Test
+    void the_report_of_a_deadlock_may_bypass_a_mapError_after_the_join() {
+        var parallel = new Stage.Parallel(Stage.Parallel.Order.INPUT, 1, 0, 1, 0, Fn.plain(4));
+        var split = new Stage.Split(true, Fn.plain(3), List.of(parallel), List.of(), Graph.JoinKind.CONCAT);
+
+        assertThat(violations(split, MAP_ERROR, new Stage.CountStage(Stage.CountStage.Form.BUFFER, 3))).isEmpty();
+    }
+
+    /** Runs {@code stages} on more elements than a branch can buffer. */
+    private static List<String> violations(Stage... stages) {
+        List<Integer> values = IntStream.range(0, 300).boxed().toList();
+        var source = new Graph.Source(Graph.Source.Kind.COLLECTION, values, -1, Fn.plain(1), Graph.ResourceUse.NO_RESOURCE);
+        var sink = new Sink(Sink.Form.FOR_EACH, Fn.plain(0), Integer.MAX_VALUE);
+        var scenario = new Scenario(new Graph(source, List.of(stages)), sink, new Cancellation(Cancellation.By.NOBODY, 0), 0);
+        return ScenarioRunner.runOnSchedules(scenario, 25);
     }
 
     static String report(long seed, Scenario scenario, List<String> violations) {

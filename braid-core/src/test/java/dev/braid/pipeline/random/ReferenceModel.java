@@ -132,7 +132,7 @@ final class ReferenceModel {
                                 : Step.of();
             });
             case MAP_ERROR -> in.each(item -> Step.of(item.isFailed() ? Item.failed("m:" + item.failure()) : item))
-                    .mapFailures(failure -> "m:" + failure);
+                    .mapFailures(RunMonitor::mappedTag);
         };
     }
 

@@ -172,6 +172,14 @@ final class RunMonitor {
         };
     }
 
+    /**
+     * Returns the tag of a failure after {@code mapError}. Any waiting reader may report a deadlock, whether in a branch or after the join,
+     * so the stages that this report passes through are unpredictable.
+     */
+    static String mappedTag(@Nullable String tag) {
+        return "stuck".equals(tag) ? tag : "m:" + tag;
+    }
+
     private static String text(Throwable thrown) {
         return String.valueOf(thrown.getMessage());
     }

@@ -148,7 +148,7 @@ final class ScenarioRunner {
         boolean isCloseFailing = scenario.graph().toString().contains(ResourceUse.FAILS_TO_CLOSE.name());
         Flow flow = isCloseFailing ? Flow.UNKNOWN : sink.expected(ReferenceModel.of(scenario.graph(), false));
         if (!flow.known() && tag != null
-                && !tag.matches("(m:)*(f|open|source)\\d+.*|(m:)*(timeout|stuck)") && !(cancelled && tag.equals(by))) {
+                && !tag.matches("(m:)*(f|open|source)\\d+.*|(m:)*timeout|stuck") && !(cancelled && tag.equals(by))) {
             monitor.addViolation("the run throws " + thrown);
         }
         if (cancelled && tag != null && !tag.equals(by) && flow.known() && !flow.failures().contains(tag)) {
