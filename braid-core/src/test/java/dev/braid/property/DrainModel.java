@@ -17,6 +17,9 @@ final class DrainModel {
     /** Whether {@code drain()} has returned true. */
     private boolean isRequested;
 
+    /** Whether the scope's block has thrown an exception that is either a failure or the report of a cancellation. */
+    private boolean mayBlockHaveFailed;
+
     /** Creates the model of a call. {@code ofScope} is null unless a scope's block makes the call, outside a shield. */
     DrainModel(Call call, @Nullable DrainModel ofScope) {
         this.call = call;
@@ -52,6 +55,10 @@ final class DrainModel {
         }
     }
 
+    void blockMayHaveFailed() {
+        mayBlockHaveFailed = true;
+    }
+
     boolean mayBeRequested() {
         return mayBeRequested;
     }
@@ -67,6 +74,6 @@ final class DrainModel {
 
     /** Returns whether the call may be draining, for either reason. */
     boolean isPossible() {
-        return mayBeRequested || (followsFailure() && call.mayBeDecided());
+        return mayBeRequested || (followsFailure() && (call.mayBeDecided() || mayBlockHaveFailed));
     }
 }

@@ -80,4 +80,16 @@ class FalseViolationTest {
             assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
         }
     }
+
+    /** A block's own {@code CancelledException} is a failure, and drains the scope. Its interrupt then cancels the forks. */
+    @Test
+    void P2_a_block_that_throws_with_its_interrupt_pending_may_drain_its_scope_before_cancelling_it() {
+        var draining = retriedAfterTimeout(0, 1, 0).withBounds(new Tree.Bounds(0, 1, -1, -1, false, true));
+        var steps = List.<Step>of(new Step.Fork(0, task(new Step.Sleep(2))), new Step.Sleep(1), new Step.InterruptSelf());
+        var scope = new Run(Form.SCOPE, 0, draining, COLLECTION, false, List.of(new Tree.Body(steps, Tree.End.THROWS_CANCELLED)));
+
+        for (long schedule = 0; schedule < 200; schedule++) {
+            assertThat(Player.play(tree(scope, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
 }
