@@ -70,6 +70,11 @@ final class Completions {
                 .anyMatch(each -> completions.stream().anyMatch(end -> end.position() > each.from() && end.position() < each.to()));
     }
 
+    /** Returns the trace position by which the run has certainly recorded {@code end}. */
+    int recordedBy(Completion end) {
+        return handOvers.stream().filter(each -> each.from() == end.position()).mapToInt(HandOver::to).max().orElse(end.position());
+    }
+
     List<Completion> all() {
         return completions;
     }

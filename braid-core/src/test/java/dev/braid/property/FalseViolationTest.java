@@ -81,6 +81,17 @@ class FalseViolationTest {
         }
     }
 
+    /** A cancellation may also arrive between the failure of a retry on a new thread and the recording of that failure. */
+    @Test
+    void P2_a_cancellation_may_precede_the_failure_of_a_retry_that_ran_on_a_new_thread() {
+        var run = map(retriedAfterTimeout(5, 2, 0), COLLECTION, task(new Step.UntilCancelled()));
+        var cancel = new Tree.ExternalEvent(10, Tree.ExternalEvent.Action.CANCEL_THE_ROOT);
+
+        for (long schedule = -1_000; schedule < 1_000; schedule++) {
+            assertThat(Player.play(new Tree(run, List.of(cancel), schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
     /** A block's own {@code CancelledException} is a failure, and drains the scope. Its interrupt then cancels the forks. */
     @Test
     void P2_a_block_that_throws_with_its_interrupt_pending_may_drain_its_scope_before_cancelling_it() {
