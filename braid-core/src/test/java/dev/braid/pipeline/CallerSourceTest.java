@@ -295,4 +295,26 @@ class CallerSourceTest {
             assertThat(read).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L);
         });
     }
+
+    static Stream<Named<UnaryOperator<Pipeline<Integer>>>> usedResources() {
+        return Stream.of(
+                named("one resource", source -> source),
+                named("a nested resource", source -> Pipeline.using(() -> "session", _ -> source, _ -> {})));
+    }
+
+    @ParameterizedTest
+    @MethodSource("usedResources")
+    void an_unchecked_exception_from_an_interrupted_opening_of_a_resource_is_rethrown(UnaryOperator<Pipeline<Integer>> using) {
+        inManySchedules(_ -> {
+            var refused = new IllegalStateException("interrupted while connecting");
+            Pipeline<Integer> rows = Pipeline.<List<Integer>, Integer>using(() -> {
+                Thread.currentThread().interrupt();
+                throw refused;
+            }, table -> Pipeline.from(table.iterator()), _ -> {});
+            Pipeline<List<Integer>> batches = using.apply(rows).parallel(FanOut.limit(2), row -> row).batch(4, ofSeconds(1));
+
+            assertThatThrownBy(() -> batches.forEachOnCaller(_ -> {})).isSameAs(refused).hasNoSuppressedExceptions();
+            assertThat(Thread.interrupted()).isTrue();
+        });
+    }
 }

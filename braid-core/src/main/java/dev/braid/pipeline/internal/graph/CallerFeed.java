@@ -72,8 +72,11 @@ final class CallerFeed extends Pull {
             ContextNode stage = CurrentContext.node(); // stopping the stage must run the onCancel actions of its source
             runOnCaller(() -> {
                 readContext = CallerRun.newInputContext(stage);
-                upstream.openResource(stage);
-                directPull = opening.withOwnState(upstream);
+                try {
+                    upstream.openResource(stage);
+                } finally {
+                    directPull = opening.withOwnState(upstream);
+                }
             });
             isStarted = true;
             isFed = segment.sources().belongToCaller();

@@ -41,7 +41,7 @@ public abstract class Pull implements StageCounters {
 
     /**
      * If the only source is a {@code using}, opens its resource in {@code context} without reading from it. A failure is thrown by the next
-     * call to {@link #next()}.
+     * call to {@link #next()}, and also by this method if the caller has been interrupted.
      */
     public void openResource(ContextNode context) {}
 

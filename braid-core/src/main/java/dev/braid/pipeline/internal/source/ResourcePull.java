@@ -4,6 +4,7 @@ import dev.braid.TaskCallable;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.stream.CallerRun;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.LateReader;
@@ -103,17 +104,21 @@ public final class ResourcePull extends Pull {
 
     @Override
     public void openResource(ContextNode context) {
+        if (description.kind != Kind.PIPELINE) {
+            return;
+        }
+        opening.segment().sources().onResourceOpened();
+        Pull opened;
         try {
-            if (description.kind == Kind.PIPELINE) {
-                opening.segment().sources().onResourceOpened();
-                context.<Pull, Exception>call(this::open).openResource(context);
-            }
+            opened = context.<Pull, Exception>call(this::open);
         } catch (Throwable thrown) {
             failure = thrown;
-            if (!context.isCancelled()) {
-                CallerRun.isCancelledAfter(thrown); // cancels the run if the caller was interrupted
+            if (!context.isCancelled() && CallerRun.isCancelledAfter(thrown)) {
+                throw Exceptions.<RuntimeException>sneakyThrow(thrown); // the caller was interrupted, and stops with this exception
             }
+            return;
         }
+        opened.openResource(context);
     }
 
     @Override
