@@ -120,6 +120,19 @@ class CancellationRaceTest {
         }
     }
 
+    /** The drain withholds the second element. Closing the stream must not let the later elements with its key reach the function. */
+    @Test
+    void P3_closing_a_drained_stream_leaves_no_gap_in_the_tasks_of_a_key() {
+        var policy = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false, false));
+        var iterator = new Source(Source.Kind.ITERATOR, Source.Behavior.YIELDS, 0);
+        var run = new Run(Form.STREAM, 1, policy, iterator, false, List.of(task(new Step.Sleep(1)), task(), task(), task(), task()));
+        var drain = new Tree.ExternalEvent(1, Tree.ExternalEvent.Action.DRAIN_THE_ROOT);
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            assertThat(Player.play(new Tree(run, List.of(drain), schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
     private static int indexOf(List<Trace.Event> events, int call, String what) {
         for (int i = 0; i < events.size(); i++) {
             if (events.get(i).call() == call && events.get(i).what().equals(what)) {
