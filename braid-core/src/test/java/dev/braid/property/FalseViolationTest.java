@@ -92,6 +92,19 @@ class FalseViolationTest {
         }
     }
 
+    /** Under {@code threadPerTask()}, the window may fill up after a worker has found room in it, and before the reader thread runs. */
+    @Test
+    void P7_a_read_on_another_thread_may_start_after_the_window_has_filled_up() {
+        var policy = new Policy(0, true, true, 0, 0, 0, 1, ObserverKind.CHECKS, 1)
+                .withAttemptPolicy(new AttemptPolicy(AttemptPolicy.ONCE.retry(), 1, 0, false));
+        var iterator = new Tree.Source(Tree.Source.Kind.ITERATOR, Tree.Source.Behavior.PLAIN, 0);
+        var stream = new Run(Form.STREAM, 1, policy, iterator, false, List.of(task(), task()));
+
+        for (long schedule = 2_000; schedule < 3_000; schedule++) {
+            assertThat(Player.play(tree(stream, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
     /** A block's own {@code CancelledException} is a failure, and drains the scope. Its interrupt then cancels the forks. */
     @Test
     void P2_a_block_that_throws_with_its_interrupt_pending_may_drain_its_scope_before_cancelling_it() {

@@ -14,6 +14,9 @@ final class SourceChecks {
     /** The number of tasks that the source has produced. */
     private int pulled;
 
+    /** The number of tasks that had succeeded when the last pull finished. */
+    private int succeededAtLastPull;
+
     SourceChecks(Call call) {
         this.call = call;
     }
@@ -23,7 +26,8 @@ final class SourceChecks {
         call.require(!busy, "one thread at a time is in a source");
         call.require(!call.hasReturned(), "P1 nothing is pulled after the return");
         call.requireOpen(pulled);
-        int succeeded = call.completions().succeeded();
+        // Under threadPerTask(), a worker checks the window at some time after the last pull, and then asks another thread to read.
+        int succeeded = call.run().policy().threadPerTask() ? succeededAtLastPull : call.completions().succeeded();
         boolean full = call.run().form().hasWindow()
                 && call.run().policy().limit() == 0
                 && succeeded - call.deliveredResults() > call.run().policy().effectiveWindow();
@@ -34,6 +38,7 @@ final class SourceChecks {
     /** Records that the thread has left the source. */
     void pullEnded(boolean hasTask) {
         busy = false;
+        succeededAtLastPull = call.completions().succeeded();
         if (hasTask) {
             pulled++;
             int limit = call.run().policy().limit();
