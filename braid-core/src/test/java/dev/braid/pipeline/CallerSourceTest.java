@@ -296,6 +296,20 @@ class CallerSourceTest {
         });
     }
 
+    @Test
+    void P4_the_caller_does_not_read_for_a_stage_in_a_branch_while_it_waits_in_the_input_of_the_branches() {
+        inManySchedules(_ -> {
+            UnaryOperator<Pipeline<Integer>> withIterator = in -> in.zip(Pipeline.from(Stream.generate(() -> 1)), Integer::sum);
+            UnaryOperator<Pipeline<Integer>> branch = in -> withIterator.apply(in).parallel(FanOut.limit(9), n -> n);
+            Pipeline<Integer> slow = withIterator.apply(Pipeline.of(0, 1, 2).parallel(FanOut.limit(1), CallerSourceTest::work));
+            List<Integer> read = new ArrayList<>();
+
+            slow.broadcast(branch).forEachOnCaller(read::add);
+
+            assertThat(read).containsExactly(2, 3, 4);
+        });
+    }
+
     static Stream<Named<UnaryOperator<Pipeline<Integer>>>> usedResources() {
         return Stream.of(
                 named("one resource", source -> source),

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.context.CurrentContext;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,9 @@ public final class Segment {
 
     /** The segment that reads this one, if the caller of {@code forEachOnCaller} opened it. Otherwise, groups would retain one another. */
     private final @Nullable Segment reader;
+
+    /** Like {@link #reader}, for the segments that read the branches of this one. Used by the caller only. */
+    private final List<Segment> branchReaders = new ArrayList<>(0);
 
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
 
@@ -307,11 +311,21 @@ public final class Segment {
 
     /** Returns whether this segment's elements flow into {@code other}, or it is that segment. Only for the segments of caller feeds. */
     boolean flowsInto(Segment other) {
-        Segment next = this;
-        while (next != null && next != other) {
-            next = next.reader;
+        Set<Segment> seen = new HashSet<>();
+        Deque<Segment> unchecked = new ArrayDeque<>(List.of(this));
+        while (!unchecked.isEmpty()) {
+            for (Segment next = unchecked.poll(); next != null && seen.add(next); next = next.reader) {
+                unchecked.addAll(next.branchReaders);
+            }
         }
-        return next != null;
+        return seen.contains(other);
+    }
+
+    /** Records that {@code other} reads a branch of this segment's elements. Called by the thread that opens the branch. */
+    public void addBranchReader(Segment other) {
+        if (isRunByCaller()) {
+            branchReaders.add(other);
+        }
     }
 
     /** Calls {@link #feed}, and returns the value of {@code ready}. */

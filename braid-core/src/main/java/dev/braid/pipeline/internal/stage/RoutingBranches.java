@@ -192,6 +192,7 @@ final class RoutingBranches implements Branches {
         }
         LanePull branch = new LanePull(lanes.get(number), gates.get(number), opening, capacity);
         branches.add(branch);
+        inputSegment.addBranchReader(opening.segment());
         return branch;
     }
 
