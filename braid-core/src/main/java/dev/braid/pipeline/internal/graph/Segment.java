@@ -121,7 +121,7 @@ public final class Segment {
         this.deadlocks = deadlocks;
         this.depth = starter.depth + 1;
         this.feeds = starter.feeds;
-        this.reader = feeds != null && feeds.isCurrentThread() ? starter : null;
+        this.reader = isRunByCaller() ? starter : null;
         this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
     }
 
@@ -307,6 +307,11 @@ public final class Segment {
         if (feeds != null && feeds.isCurrentThread()) {
             feeds.serveUntil(ready);
         }
+    }
+
+    /** Returns whether the current thread is the caller of {@code forEachOnCaller}. */
+    private boolean isRunByCaller() {
+        return feeds != null && feeds.isCurrentThread();
     }
 
     /** Returns whether this segment's elements flow into {@code other}, or it is that segment. Only for the segments of caller feeds. */
