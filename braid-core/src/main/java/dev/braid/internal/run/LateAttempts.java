@@ -47,7 +47,7 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
         return Optional.ofNullable((LateAttempts) worker.attempt().lateAttempts);
     }
 
-    /** Discards a result that the attempt on {@code worker} has returned in time. An undo waits, like that of a late result. */
+    /** Discards a result that the attempt on {@code worker} has returned in time. An undo waits, as it does for a late result. */
     public static void discard(TaskWorker worker, @Nullable Object result) {
         Optional<LateAttempts> attempts = of(worker.taskWorker());
         if (result != null && attempts.isPresent() && isOwnWrite(worker, result)) {

@@ -95,7 +95,7 @@ public final class UndeliveredResults implements LateResultOwner {
         return new UndeliveredResults(handler, new SharedByRuns(writes, Writes::dropRest));
     }
 
-    /** Returns an instance for the attempts of a part with its own policy. Its writes are compared with those of the other parts. */
+    /** Returns an instance for the attempts of a part with its own policy. It shares its writes with the other parts. */
     public UndeliveredResults forPart(RunPlan plan) {
         DiscardHandler ofPart = plan.discardHandler();
         return ofPart == DiscardHandler.NONE ? NONE : new UndeliveredResults(ofPart, new SharedByRuns(writes(), _ -> {}));

@@ -50,7 +50,7 @@ final class Write {
 
     boolean isUndone;
 
-    /** The set that a write without a key is in: that of the pending, the waiting or the delivered writes. */
+    /** The set that a write without a key is in, if it is pending, waiting or delivered. */
     @Nullable UnkeyedWrites set;
 
     record Undo(Object result, DiscardHandler handler) {}

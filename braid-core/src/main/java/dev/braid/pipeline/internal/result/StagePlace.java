@@ -24,7 +24,7 @@ record StagePlace(@Nullable StageFeed into, @Nullable StageFeed from) {
      * Tells a stage from those that feed it, and from those that it feeds.
      *
      * @param downstream the number of later parallel stages with the same action
-     * @param generation one more than that of the stages with the same action that feed the enclosing stages, or 0 if there are none
+     * @param generation 0, unless stages with the same action feed an enclosing stage; then their highest generation plus 1
      */
     record StageRank(int downstream, int generation) {}
 
