@@ -51,7 +51,7 @@ final class SourcePrograms {
                 forEachElement("using with a close function", Pipeline.using(Object::new, Pipeline::of, _ -> {})),
                 forEachElement("fromStream", Pipeline.fromStream(() -> Stream.of(1))),
                 forEachElement("generate that is stopped", Pipeline.generate(emitter -> emitter.emit(1)).take(1)),
-                forEachElement("publisher that is cancelled", Pipeline.from(Pipeline.of(1, 2).publisher()).take(1)),
+                forEachElement("publisher that is cancelled", Pipeline.from(Pipeline.of(1, 2).publisher(), _ -> {}).take(1)),
                 forEachElement("parallel stage that is stopped", withFailuresAndHandler(Pipeline.range(1, 4)).take(1)),
                 flat("under", feed -> withFailuresAndHandler(feed.pipeline()).outcomes().under(FOUR.closingDiscarded()).count()));
     }

@@ -1,13 +1,14 @@
 package dev.braid.pipeline.internal.result;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.Writes.WriteClaim;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,12 @@ public final class KeptResults {
     /** The kept results that have a release action. Written by the stage's thread, and read by any thread that discards a result. */
     private final Map<Object, PendingResult> kept = new ConcurrentHashMap<>();
 
-    /** The writes of the kept results that have an undo action. Used only by the stage's thread. */
-    private final Set<Object> keptWrites = Collections.newSetFromMap(new IdentityHashMap<>(0));
+    /** The kept results that have an undo action, by their writes, which the whole run remembers until they are removed from here. */
+    @GuardedBy("this")
+    private final IdentityHashMap<Object, PendingResult> keptWrites = new IdentityHashMap<>(0);
+
+    /** Written by the thread that closes the stage. */
+    private volatile boolean isClosed;
 
     KeptResults(ResultTracker tracker, NestingLevel level, @Nullable KeptResults downstream) {
         this.tracker = tracker;
@@ -51,15 +56,52 @@ public final class KeptResults {
                 result.owner.onKept(this);
             }
             WriteClaim claim = result.claim;
-            if (claim != null && (value == key || claim.hasKey()) && keptWrites.add(claim.write())) {
-                claim.retain();
-                forget.add(() -> {
-                    keptWrites.remove(claim.write());
-                    claim.unretain();
-                });
+            if (claim != null && (value == key || claim.hasKey()) && retain(claim, result)) {
+                forget.add(() -> forgetWrite(claim));
+                result.owner.onKept(this);
             }
         }
         return forget;
+    }
+
+    private synchronized boolean retain(WriteClaim claim, PendingResult result) {
+        boolean isNew = keptWrites.putIfAbsent(claim.write(), result) == null;
+        if (isNew) {
+            claim.retain();
+        }
+        return isNew;
+    }
+
+    private synchronized boolean hasKept(WriteClaim claim) {
+        return keptWrites.containsKey(claim.write());
+    }
+
+    private synchronized void forgetWrite(WriteClaim claim) {
+        if (keptWrites.remove(claim.write()) != null) {
+            claim.unretain();
+        }
+    }
+
+    /** Called when the stage and its input have been closed. A producer outside its group or branch may still return duplicates. */
+    public void close() {
+        isClosed = true;
+        forgetUnneededWrites();
+    }
+
+    /** Forgets all writes if the group has been evicted, and the closed producers' writes if this stage is closed too. */
+    void forgetUnneededWrites() {
+        boolean isEvicted = isEvicted();
+        if (isEvicted || isClosed) {
+            synchronized (this) {
+                for (Iterator<PendingResult> all = keptWrites.values().iterator(); all.hasNext(); ) {
+                    PendingResult result = all.next();
+                    if (isEvicted || result.owner.isClosed()) {
+                        all.remove();
+                        Objects.requireNonNull(result.claim).unretain();
+                    }
+                }
+            }
+        }
     }
 
     /**
@@ -70,7 +112,7 @@ public final class KeptResults {
      */
     public void skip(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
-            if (result.claim != null && keptWrites.contains(result.claim.write())) {
+            if (result.claim != null && hasKept(result.claim)) {
                 continue; // the write shares the fate of the kept result
             }
             Object value = tracker.valueOf(result);

@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.result;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.Writes;
@@ -24,8 +23,8 @@ public final class ResultOwner {
     /** Null until the stage has its first result. Written under the lock by that result's task, and read by all tasks. */
     private volatile @Nullable StageWrites writes;
 
-    @GuardedBy("this")
-    private boolean isClosed;
+    /** Whether the stage's tasks have finished; written under the lock by the thread that closes the stage. */
+    private volatile boolean isClosed;
 
     /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
     private final @Nullable DiscardHandler duplicateScope;
@@ -90,12 +89,22 @@ public final class ResultOwner {
     }
 
     /** Called when the stage's tasks have finished. */
-    public synchronized void close() {
-        StageWrites known = writes;
-        if (known != null && !isClosed) {
+    public void close() {
+        synchronized (this) {
+            StageWrites known = writes;
+            if (known == null || isClosed) {
+                return;
+            }
             isClosed = true;
             known.removeStage(window);
         }
+        for (KeptResults stage : distinctStages) {
+            stage.forgetUnneededWrites();
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /**
@@ -164,7 +173,10 @@ public final class ResultOwner {
     /** Called when a {@code distinct} stage keeps one of this owner's results. */
     void onKept(KeptResults stage) {
         if (!distinctStages.contains(stage)) {
-            distinctStages.removeIf(KeptResults::isEvicted);
+            for (KeptResults evicted : distinctStages.stream().filter(KeptResults::isEvicted).toList()) {
+                distinctStages.remove(evicted);
+                evicted.forgetUnneededWrites();
+            }
             distinctStages.add(stage);
         }
     }

@@ -8,6 +8,7 @@ import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.FusedStage.PullFactory;
 import dev.braid.pipeline.internal.graph.Ownership;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -38,6 +39,8 @@ public final class FilterPull extends FusedPull {
     private interface Test {
 
         boolean accepts(Object element) throws Exception;
+
+        default void close() {}
     }
 
     private static PullFactory factory(String name, Supplier<Test> testFactory) {
@@ -109,8 +112,26 @@ public final class FilterPull extends FusedPull {
         return StageDescription.of(label, input, (opening, _) -> {
             KeptResults kept = opening.discards().newKeptResults();
             Pull upstream = opening.withDiscards(opening.discards().upstreamOf(kept)).open(input);
-            return new FilterPull(upstream, memory.apply(kept)::add, new ElementFailures(name, upstream, opening.failureHandling()));
+            DistinctKeys keys = memory.apply(kept);
+            var test = new Test() {
+                @Override
+                public boolean accepts(Object element) throws Exception {
+                    return keys.add(element);
+                }
+
+                @Override
+                public void close() {
+                    kept.close();
+                }
+            };
+            return new FilterPull(upstream, test, new ElementFailures(name, upstream, opening.failureHandling()));
         });
+    }
+
+    @Override
+    public void close(PipelineCloser closing) {
+        super.close(closing);
+        test.close();
     }
 
     @Override
