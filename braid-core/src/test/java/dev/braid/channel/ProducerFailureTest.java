@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -250,6 +251,21 @@ class ProducerFailureTest {
         assertThatThrownBy(() -> call.run(() -> assertThatThrownBy(() -> export(rows)).isSameAs(failure), () -> drain(rows)))
                 .isInstanceOf(ChannelClosedException.class)
                 .cause().isSameAs(failure);
+    }
+
+    @Test
+    void a_producer_has_handled_its_failure_even_if_it_returns_late() {
+        TaskRunnable<Exception> producer = () -> {
+            assertThatThrownBy(() -> export(rows)).isSameAs(failure);
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+        };
+
+        assertThatThrownBy(() -> GO.parts(parts -> {
+            parts.required("producer", () -> call(producer));
+            return parts.required("receiver", () -> call(() -> drain(rows))).get();
+        })).isInstanceOf(ChannelClosedException.class).cause().isSameAs(failure);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.plan.LateResultRule;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,7 @@ public final class LateCheck extends WorkerFunction {
     public static void reject(TaskWorker worker, @Nullable Object result) {
         LateAttempts.of(worker.taskWorker()).ifPresent(late -> late.add(result));
         if (worker.context().isCancelled()) {
+            worker.setCloseCauses(List.of()); // the function has returned, so it has handled any failure with which it closed a channel
             explainInCause(worker);
             worker.context().throwIfCancelledWithoutYield();
         }
