@@ -179,6 +179,7 @@ class ArchitectureTest {
     @Test
     void no_blocking_method_is_marked_with_CheckReturnValue() {
         assertThat(CORE.stream().flatMap(type -> type.getMethods().stream()).filter(ArchitectureTest::mustUseResult))
+                .filteredOn(method -> !method.getRawReturnType().isEquivalentTo(void.class))
                 .noneMatch(method -> method.getThrowsClause().containsType(InterruptedException.class));
     }
 

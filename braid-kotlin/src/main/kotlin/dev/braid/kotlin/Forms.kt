@@ -9,6 +9,7 @@ import dev.braid.FanOut
 import dev.braid.Outcome
 import dev.braid.Permits
 import dev.braid.Rate
+import dev.braid.Retry
 import dev.braid.Scope
 
 /**
@@ -113,6 +114,9 @@ public inline fun <R> call(permits: Permits, crossinline block: () -> R): R = pe
 
 /** Waits until [rate] allows a call, then runs [block] on the calling thread. See [Rate.call] for the exceptions. */
 public inline fun <R> call(rate: Rate, crossinline block: () -> R): R = rate.call<R, Exception> { block() }
+
+/** Runs [block] on the calling thread, and retries it there according to [retry]. See [Retry.call] for the exceptions. */
+public fun <R> call(retry: Retry, block: () -> R): R = retry.call<R, Exception>(block)
 
 /**
  * Runs [block] on the calling thread with a [Scope] that forks tasks under [policy], and returns the block's result. Blocks until all forks

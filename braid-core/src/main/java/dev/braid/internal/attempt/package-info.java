@@ -9,7 +9,8 @@
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower attempt. {@code Backoff},
  * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which {@code AttemptAccess} unwraps.
- * {@code TimedAttempt} is an attempt with a timeout. Permits and rate limits are in the {@code limit} package.
+ * {@code RetryLayer} shares its {@code RetryLoop} with {@code BlockRetries}, which retries without a policy. {@code TimedAttempt} is an
+ * attempt with a timeout. Permits and rate limits are in the {@code limit} package.
  */
 @NullMarked
 package dev.braid.internal.attempt;

@@ -95,8 +95,9 @@ class SnippetsTest {
     @Test
     void each_call_in_the_guides_table_compiles_and_behaves_as_documented() throws Throwable {
         Object[] calls = CALL_IN_TABLE.matcher(Files.readString(GUIDE)).results().map(row -> row.group(1)).toArray();
-        assertThat(calls).hasSize(6);
+        assertThat(calls).hasSize(7);
         String program = """
+                import dev.braid.Context;
                 import dev.braid.FanOut;
 
                 final FanOut policy = FanOut.limit(2);
@@ -113,6 +114,7 @@ class SnippetsTest {
                     %s;
                     IO.println(stored);
                     IO.println(%s);
+                    IO.println(%s);
                     printFailure(List.of(1));
                     printFailure(List.of(2));
                 }
@@ -126,6 +128,7 @@ class SnippetsTest {
                 }
 
                 String load(int id) { return "row " + id; }
+                CompletableFuture<String> loadAsync(int id) { return CompletableFuture.supplyAsync(() -> load(id)); }
                 void store(int id) { stored.add(id); }
                 String findOrNull(int id) { return id == 1 ? null : load(id); }
                 int read(int id) throws IOException { if (id == 1) throw new IOException(); return id; }
@@ -138,6 +141,7 @@ class SnippetsTest {
                 [row 3, row 4]
                 [1, 2]
                 [null, row 2]
+                [row 1, row 2]
                 IOException
                 TimeoutException
                 """));
