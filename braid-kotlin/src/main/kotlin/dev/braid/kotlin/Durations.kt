@@ -34,3 +34,6 @@ public fun slidingWindowRateOf(permits: Int, period: Duration): Rate = Rate.slid
 
 /** Pauses this rate limit for [duration], so that no attempt starts in any policy that uses it. Does not block. See [Rate.pause]. */
 public fun Rate.pause(duration: Duration): Unit = pause(duration.toJavaDuration())
+
+/** Reports that [tokens] are left of the service's quota, which resets in [resetIn]. Does not block. See [Rate.remaining]. */
+public fun Rate.remaining(tokens: Long, resetIn: Duration): Unit = remaining(tokens, resetIn.toJavaDuration())

@@ -5,6 +5,7 @@ import dev.braid.FanOut
 import dev.braid.Outcome
 import dev.braid.Permits
 import dev.braid.QueueFullException
+import dev.braid.Retry
 import dev.braid.pipeline.Pipeline
 import dev.braid.test.VirtualTime
 import dev.braid.test.junit.VirtualTimeTest
@@ -92,6 +93,24 @@ class LimitsTest {
         rate.pause(30.seconds)
 
         assertThat(call(rate) { VirtualTime.elapsed() }).isEqualTo(ofSeconds(30))
+    }
+
+    @VirtualTimeTest
+    fun a_quota_that_is_used_up_delays_the_next_call_until_its_reset() {
+        val rate = rateOf(100, 1.seconds)
+
+        call(rate) { rate.remaining(0, 30.seconds) }
+
+        assertThat(call(rate) { VirtualTime.elapsed() }).isEqualTo(ofSeconds(30))
+    }
+
+    @Test
+    fun a_retry_repeats_a_block_on_the_calling_thread() {
+        val threads = mutableListOf<Thread>()
+
+        call(Retry.times(1)) { check(threads.add(Thread.currentThread()) && threads.size == 2) }
+
+        assertThat(threads).containsExactly(Thread.currentThread(), Thread.currentThread())
     }
 
     @VirtualTimeTest

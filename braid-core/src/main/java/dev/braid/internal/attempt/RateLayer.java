@@ -40,9 +40,7 @@ public final class RateLayer extends WorkerFunction {
             tokens.acquire(requester);
             worker.attempt().setQueued(false);
             worker.attempt().setTokens(tokens);
-            if (tokens.settlementContext() != null) {
-                worker.attempt().enter(tokens.settlementContext());
-            }
+            worker.attempt().enter(tokens.functionContext());
             result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
         } catch (Throwable thrown) {
             tokens.onThrew();

@@ -54,8 +54,7 @@ public final class JointAcquisition {
 
     /** Returns the context in which the task's function must run. */
     public ContextNode functionContext() {
-        ContextNode settlement = rates == null ? null : rates.settlementContext();
-        return settlement != null ? settlement : holder();
+        return rates == null ? holder() : rates.functionContext();
     }
 
     public @Nullable RateAcquisition tokens() {

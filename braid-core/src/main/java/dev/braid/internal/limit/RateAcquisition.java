@@ -41,8 +41,7 @@ public final class RateAcquisition implements AttemptTokens {
     private final ContextNode context;
     private final RateClaim[] claims;
 
-    /** Null unless a rate has a cost function. */
-    private final @Nullable RateContext settlement;
+    private final RateContext functionContext;
 
     private long ticket = NO_TICKET;
     private @Nullable RateClaim bottleneck;
@@ -62,14 +61,14 @@ public final class RateAcquisition implements AttemptTokens {
             weighted |= rate.cost() instanceof Cost.Computed;
             rate.limiter().usage().onAttempt(context);
         }
-        this.settlement = weighted ? new RateContext(context, claims) : null;
+        this.functionContext = new RateContext(context, claims, weighted);
     }
 
     /** Creates an acquisition that ranks ahead of all others, for an attempt that was already granted its tokens once. */
     RateAcquisition(RateClaim[] claims, ContextNode context) {
         this.context = context;
         this.claims = claims;
-        this.settlement = null;
+        this.functionContext = new RateContext(context, claims, false);
         this.ticket = Long.MIN_VALUE / 2 + TICKETS.incrementAndGet();
     }
 
@@ -82,9 +81,9 @@ public final class RateAcquisition implements AttemptTokens {
         return claims;
     }
 
-    /** Returns the context in which the task's function must run in order to settle its cost, or null if no such context is needed. */
-    public @Nullable ContextNode settlementContext() {
-        return settlement;
+    /** Returns the context in which the task's function must run. */
+    public RateContext functionContext() {
+        return functionContext;
     }
 
     /**
@@ -176,7 +175,7 @@ public final class RateAcquisition implements AttemptTokens {
         if (slowest == null) {
             for (RateClaim claim : claims) {
                 claim.charge();
-                if (settlement != null) {
+                if (functionContext.hasEstimate) {
                     claim.expectSettlement();
                 }
             }
@@ -187,11 +186,11 @@ public final class RateAcquisition implements AttemptTokens {
     }
 
     private void completeContext() {
-        if (settlement != null) {
+        if (functionContext.hasEstimate) {
             for (RateClaim claim : claims) {
                 claim.markSettled();
             }
-            settlement.complete();
         }
+        functionContext.complete();
     }
 }

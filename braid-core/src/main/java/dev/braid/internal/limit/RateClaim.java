@@ -21,6 +21,9 @@ final class RateClaim {
     private @Nullable Charge charge;
     private long mark;
 
+    /** Null until the attempt starts. */
+    private ReportedQuota.@Nullable Position position;
+
     /** The number of tokens that the attempt may still refund; 0 once the attempt has settled its cost or finished. */
     private long unsettled;
 
@@ -71,6 +74,7 @@ final class RateClaim {
 
     /** Takes the tokens. The limiter must have stayed locked since {@link #check}. */
     void charge() {
+        position = limiter.onStarted(cost);
         chargeAt(checkedAt);
         withdraw();
     }
@@ -158,6 +162,7 @@ final class RateClaim {
     /** Refunds or debits the difference between the cost so far and {@code actual}. */
     void settle(long actual) {
         synchronized (limiter) {
+            limiter.onSettled(position(), actual - cost);
             if (actual > cost) {
                 Charge debit = limiter.charge(limiter.now(host), actual - cost);
                 charge = Objects.requireNonNullElse(charge, debit);
@@ -171,6 +176,23 @@ final class RateClaim {
             cost = actual;
             markSettled();
         }
+    }
+
+    /** Passes on the service's report that {@code tokens} are left after this attempt, until its quota resets in {@code nanos}. */
+    void report(long tokens, long nanos) {
+        synchronized (limiter) {
+            limiter.report(host, position(), tokens, nanos);
+        }
+    }
+
+    boolean startedAfter(RateClaim other) {
+        synchronized (limiter) {
+            return position().isAfter(other.position());
+        }
+    }
+
+    private ReportedQuota.Position position() {
+        return Objects.requireNonNull(position);
     }
 
     /** Records that the attempt is no longer expected to refund any tokens. */
@@ -244,6 +266,7 @@ final class RateClaim {
             charge = renewal.charge;
             mark = renewal.mark;
             countedBy = renewal.countedBy;
+            position = renewal.position;
         }
     }
 

@@ -69,6 +69,9 @@ public final class RateLimiter {
     private @Nullable RatePause pause;
 
     @GuardedBy("this")
+    private final ReportedQuota reported = new ReportedQuota();
+
+    @GuardedBy("this")
     private @Nullable Host host;
 
     @GuardedBy("this")
@@ -158,6 +161,7 @@ public final class RateLimiter {
             host = clock;
             algorithm.reset(now);
             pause = null;
+            reported.forget();
         }
         return now;
     }
@@ -186,6 +190,24 @@ public final class RateLimiter {
     synchronized Charge charge(long now, long tokens) {
         Charge charge = algorithm.charge(now, tokens);
         return pause == null ? charge : pause.charge(now, tokens, charge);
+    }
+
+    /** Counts a starting attempt against the quota that the service has reported. */
+    synchronized ReportedQuota.Position onStarted(long cost) {
+        return reported.onStarted(cost);
+    }
+
+    /** Corrects that count. If {@code extra} is negative, the caller must go on to {@link #refund}, which serves the waiters. */
+    synchronized void onSettled(ReportedQuota.Position attempt, long extra) {
+        reported.onSettled(attempt, extra);
+    }
+
+    /** Records that the service allows {@code tokens} more after {@code attempt}, until its quota resets in {@code nanos}. */
+    synchronized void report(Host clock, ReportedQuota.Position attempt, long tokens, long nanos) {
+        if (reported.report(attempt, tokens, now(clock) + nanos)) {
+            requeueUnreachable();
+            serve();
+        }
     }
 
     /** Refunds tokens. {@code announced} is the amount that the attempt had {@linkplain #addUnsettled announced} as refundable. */
@@ -341,7 +363,7 @@ public final class RateLimiter {
 
     /**
      * Returns the time until {@code cost} tokens are available in addition to the reserved tokens, or {@link #UNKNOWN}. The cost is capped
-     * at the capacity.
+     * at the capacity, except for the reported quota.
      */
     @GuardedBy("this")
     private long nanosUntil(long now, long cost, long reserved) {
@@ -350,7 +372,8 @@ public final class RateLimiter {
             return UNKNOWN;
         }
         forgetPauseIfRecovered(now);
-        return Math.max(algorithm.nanosUntil(now, tokens), pause == null ? 0 : pause.nanosUntil(now, tokens));
+        long own = Math.max(algorithm.nanosUntil(now, tokens), pause == null ? 0 : pause.nanosUntil(now, tokens));
+        return Math.max(own, reported.nanosUntil(now, reserved + cost));
     }
 
     @GuardedBy("this")
