@@ -121,7 +121,7 @@ class AdaptedSnippetsTest {
         return page.length() < 5 ? List.of(page + "a", page + "b", page + "c") : List.of("/");
     }
 
-    private static String edited(String page, String heading, Map<String, String> replacements) throws IOException {
+    static String edited(String page, String heading, Map<String, String> replacements) throws IOException {
         String code = Snippet.of(Manual.ROOT.resolve("docs").resolve(page)).stream()
                 .filter(snippet -> snippet.name().contains(heading))
                 .findFirst()

@@ -44,14 +44,14 @@ public record Snippet(String name, String code, String printed) {
         return snippets;
     }
 
-    /** Returns whether the code is a standalone program. A {@code main} method with parameters indicates an excerpt from an example. */
+    /** Returns whether the code is a standalone program. One that takes arguments does not count, and needs a test of its own. */
     boolean isProgram() {
         return code.contains("void main()");
     }
 
     /** Returns whether the code is a program or a test class, as opposed to an excerpt. */
     boolean isComplete() {
-        return isProgram() || (code.startsWith("import ") && code.contains("Test {"));
+        return isProgram() || (code.startsWith("import ") && (code.contains("Test {") || code.contains("\nvoid main(String[] args)")));
     }
 
     /** Returns whether the code needs {@code --enable-preview}. */
