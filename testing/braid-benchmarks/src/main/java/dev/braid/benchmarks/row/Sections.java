@@ -89,7 +89,7 @@ public final class Sections {
     }
 
     static List<Section> limits(Size size) {
-        return List.of(new Goodput(size).section(), new TokenQuota(size).section());
+        return List.of(new Goodput(size).section(), new TokenQuota(size).section(), new RetriedCalls(size).section());
     }
 
     static List<Section> clusters(Size size) {
