@@ -28,10 +28,6 @@ import org.jspecify.annotations.Nullable;
  * throws an {@link IllegalStateException} if parts wait for each other, or if waiting parts occupy the whole concurrency limit. Where such
  * a deadlock is possible but not certain, for example in a hedge or a nested call, the task timeout keeps running instead.
  *
- * <p>A {@link Rate} counts an attempt when it starts, which is before any such wait. <b>When a slow dependency recovers, the waiting parts
- * of many calls can reach their service together and exceed its quota.</b> So apply the rate after the wait, in a nested call, or wait in
- * the block before you start the part.
- *
  * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
  * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside that part.
  *
@@ -49,6 +45,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because parts may have side
  * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
+ *
+ * <p><b>Rate limits.</b> When a slow dependency recovers, the parts that waited for it resume at the pace of their {@link Rate}s. The first
+ * time that a part reads another part, {@code get}, {@code or} and {@code outcome} may therefore also wait for the part's rates, for
+ * example during a {@linkplain Rate#pause pause}. That wait costs no extra token, and counts only against deadlines. The part holds its
+ * permits meanwhile. A rate that the part applies itself, in a nested call, is not checked again, so read other parts before that call.
+ *
+ * <p>Braid cannot see when a part calls its service. The quota holds for all of a rate's attempts together if the parts read their
+ * dependencies first, or if they all call the service at the same point, such as before their first read. If they do so at different
+ * points, each of these groups stays within the quota, but their sum can briefly exceed it. A rate remembers which functions always read
+ * other parts, and gives those its full throughput. If a function sometimes succeeds with fewer reads, a token can stay unused while it
+ * waits.
  *
  * <p><b>Permits.</b> If one part waits for another and none of the call's {@link Permits} are free, the waiting part lends its permits to
  * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait, or merely lent if the

@@ -51,13 +51,14 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     enum PartKind { REQUIRED, OPTIONAL }
 
-    PartFork(PartKind kind, String name, @Nullable PartPlan plan, ScopeRun<?> scope, PermitLoans loans, PartWaits waits) {
+    PartFork(
+            PartKind kind, String name, Class<?> function, @Nullable PartPlan plan, ScopeRun<?> scope, PermitLoans loans, PartWaits waits) {
         this.scope = scope;
         this.name = name;
         this.position = scope.forkCount();
         this.waits = waits;
         this.signal = new ForkCompletionSignal(scope, "parts");
-        this.borrower = loans.newBorrower(plan == null ? List.of() : plan.ownPools());
+        this.borrower = loans.newBorrower(plan == null ? List.of() : plan.ownPools(), function);
         this.cancellable = kind == PartKind.REQUIRED ? null : new CancellableTask() {
             @Override
             protected ContextNode parent() {
@@ -222,9 +223,9 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     private ForkTask<?, ?> awaitEnd() throws InterruptedException {
         wasAskedFor = true;
-        if (ended == null && scope.isInBlock()) {
+        if (scope.isInBlock()) {
             signal.awaitUntil(this::hasEnded);
-        } else if (ended == null) {
+        } else {
             waits.await(this, () -> borrower.lendDuring(() -> signal.awaitUntil(this::hasEnded)));
         }
         scope.discardLateObjects();

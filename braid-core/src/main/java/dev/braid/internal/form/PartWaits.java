@@ -7,6 +7,7 @@ import dev.braid.internal.attempt.PartAttempt;
 import dev.braid.internal.attempt.PausableTimer;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.limit.PartTokens;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.CurrentTask;
 import dev.braid.internal.run.PartTask;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * in a hedge, a nested call or a context of its own may be abandoned, as in a race with a cache. If a deadlock depends on such a wait, the
  * timeout keeps running instead.
  *
- * <p>A part keeps its rate limit tokens across the wait. Taking new ones afterward would prevent a burst, but charges many parts twice: at
- * 90% of a quota and with a dependency that takes 700 ms, 16 to 30% of the calls then missed a two-second deadline that all had met.
+ * <p>After the wait, a part passes its rate limits again; see {@link PartTokens}. It does so last, with its permits in hand, because parts
+ * would bunch up again if they then had to wait for permits.
  */
 final class PartWaits {
 
@@ -39,6 +40,24 @@ final class PartWaits {
 
         boolean isBlocked() {
             return !awaited.hasEnded() && !context.isCancelledHereOrAbove();
+        }
+    }
+
+    /** The code that reads a part, with the timers and tokens of the parts that enclose it. */
+    private static final class Caller {
+
+        final ContextNode context;
+        final List<PausableTimer> timers = new ArrayList<>();
+        final List<PartTokens> tokens = new ArrayList<>();
+
+        /** Null if the code is not known to belong to a part of this call. */
+        @Nullable PartFork<?> part;
+
+        /** Whether the code runs directly in the part's only attempt, rather than in a hedge, a nested call or a context of its own. */
+        boolean isDirect;
+
+        Caller(ContextNode context) {
+            this.context = context;
         }
     }
 
@@ -54,18 +73,65 @@ final class PartWaits {
         this.plan = plan;
     }
 
-    /** Runs {@code block}, which waits for {@code awaited}. */
+    /** Runs {@code block}, which waits for {@code awaited}, unless that part has finished. Then waits for the caller's rate limits. */
     void await(PartFork<?> awaited, TaskRunnable<RuntimeException> block) throws InterruptedException {
-        ContextNode context = CurrentContext.node();
-        List<PausableTimer> timers = new ArrayList<>();
-        PartWait wait = context.isCancelled() ? null : waitOfCaller(awaited, context, timers);
-        if (wait == null) {
+        Caller caller = findCaller(CurrentContext.node());
+        if (caller == null) {
+            if (!awaited.hasEnded()) {
+                block.run();
+            }
+            return;
+        }
+        if (!awaited.hasEnded()) {
+            caller.tokens.forEach(tokens -> tokens.onWaiting(awaited));
+            awaitPart(caller, awaited, block);
+            caller.tokens.forEach(tokens -> tokens.onWaiting(awaited)); // another thread of the part may have been counted meanwhile
+        }
+        for (PartTokens tokens : caller.tokens) {
+            if (!tokens.hasRead(awaited)) {
+                awaitTokens(caller, tokens, awaited);
+            }
+        }
+    }
+
+    /** Returns null if the calling code is not inside this call, or no part waits for it. */
+    private @Nullable Caller findCaller(ContextNode context) {
+        var caller = new Caller(context);
+        for (ContextNode node = context; node != scope.context(); node = node.enclosingContext()) {
+            if (node == null || (!ContextNode.isCancellable(node) && !node.isShielding())) {
+                return null; // no part waits for the code in a detached context
+            }
+            if (node.ownMovingDeadline() instanceof PartAttempt attempt) {
+                caller.timers.add(attempt);
+                caller.part = (PartFork<?>) attempt.part(); // the outermost one is of this call
+            }
+            if (node instanceof PartTokens tokens) {
+                caller.tokens.add(tokens);
+            }
+        }
+        TaskWorker worker = CurrentTask.worker();
+        if (worker != null && PartTask.partOf(worker.task(worker.index())) instanceof PartFork<?> part && part.isOf(scope)) {
+            caller.part = part;
+            if (worker.run().source() instanceof HedgeSource hedge) {
+                caller.timers.add(hedge);
+            } else {
+                caller.isDirect = CurrentContext.isDirectlyInTask();
+            }
+        }
+        if (caller.part == null || !caller.part.isOf(scope)) {
+            caller.part = null;
+            caller.timers.clear();
+        }
+        return caller;
+    }
+
+    private void awaitPart(Caller caller, PartFork<?> awaited, TaskRunnable<RuntimeException> block) throws InterruptedException {
+        if (caller.part == null || caller.context.isCancelled()) {
             block.run();
             return;
         }
-        if (!add(wait)) {
-            timers.clear();
-        }
+        var wait = new PartWait(caller.part, awaited, caller.context, caller.isDirect);
+        List<PausableTimer> timers = add(wait) ? caller.timers : List.of();
         timers.forEach(PausableTimer::pause);
         try {
             block.run();
@@ -75,27 +141,14 @@ final class PartWaits {
         }
     }
 
-    /** Adds the calling part's timers to {@code timers}. Returns null if the caller is not known to be a part of this call. */
-    private @Nullable PartWait waitOfCaller(PartFork<?> awaited, ContextNode context, List<PausableTimer> timers) {
-        PartFork<?> waiter = null;
-        for (ContextNode node = context; node != scope.context(); node = node.enclosingContext()) {
-            if (node == null || (!ContextNode.isCancellable(node) && !node.isShielding())) {
-                return null; // no part waits for the code in a detached context
-            }
-            if (node.ownMovingDeadline() instanceof PartAttempt attempt) {
-                timers.add(attempt);
-                waiter = (PartFork<?>) attempt.part(); // the outermost one is of this call
-            }
+    /** As at the start of an attempt, the wait for tokens counts against neither the task timeout nor the hedge delay. */
+    private static void awaitTokens(Caller caller, PartTokens tokens, PartFork<?> awaited) throws InterruptedException {
+        caller.timers.forEach(PausableTimer::pause);
+        try {
+            tokens.resumeAfter(awaited);
+        } finally {
+            caller.timers.forEach(PausableTimer::resume);
         }
-        TaskWorker worker = CurrentTask.worker();
-        if (worker != null && PartTask.partOf(worker.task(worker.index())) instanceof PartFork<?> part && part.isOf(scope)) {
-            if (worker.run().source() instanceof HedgeSource hedge) {
-                timers.add(hedge);
-                return new PartWait(part, awaited, context, false);
-            }
-            return new PartWait(part, awaited, context, CurrentContext.isDirectlyInTask());
-        }
-        return waiter == null || !waiter.isOf(scope) ? null : new PartWait(waiter, awaited, context, false);
     }
 
     /** Records a wait, and returns whether it will finish without the help of a task timeout. */

@@ -129,7 +129,7 @@ public final class PartsRun implements Parts {
         Objects.requireNonNull(call, "call");
         String method = kind == PartKind.REQUIRED ? "Parts.required" : "Parts.optional";
         PartPlan own = policy == null ? null : PartPlan.of(method, plan, Policy.planOf(policy));
-        var part = new PartFork<R>(kind, name, own, scope, loans, waits);
+        var part = new PartFork<R>(kind, name, call.getClass(), own, scope, loans, waits);
         if (parts.putIfAbsent(part.name(), part) != null) {
             throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): a part with this name already exists;"
                     + " give each part a unique name, or use a nested parts call inside a part that is retried or hedged");

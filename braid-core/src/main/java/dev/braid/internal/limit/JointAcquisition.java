@@ -88,6 +88,9 @@ public final class JointAcquisition {
         for (PermitContext pool : pools) {
             pool.begin();
         }
+        if (rates != null) {
+            rates.onStarted(requester);
+        }
     }
 
     public void onSucceeded() {
@@ -128,7 +131,9 @@ public final class JointAcquisition {
         // would block other attempts even while this pool has free permits.
         boolean usesLanes = !returning && (awaited.pool() == limits.getFirst() || awaited.pool().hasLane(keys));
         yieldAll(usesLanes ? List.of(limits) : List.of(awaited.pool(), limits), returning ? 2 * nanosReturning : 0);
-        claims().forEach(RateClaim::startShortLease);
+        if (rates != null) {
+            rates.startShortLeases();
+        }
         var entry = new QueueEntry(context, requester, awaited.weight());
         entry.laneKeys = usesLanes ? keys : List.of();
         entry.listener = this::reserveOtherPools;

@@ -49,8 +49,8 @@ public final class PermitLoans {
     }
 
     /** Returns the borrower for a new part of this call. {@code ownPools} are the part's pools that the call's policy does not have. */
-    public Borrower newBorrower(List<PermitPool> ownPools) {
-        return new Borrower(ownPools);
+    public Borrower newBorrower(List<PermitPool> ownPools, Class<?> function) {
+        return new Borrower(ownPools, function);
     }
 
     /** Grants every loan that is possible now. Allocates nothing, because this method runs while permits are being released. */
@@ -76,9 +76,16 @@ public final class PermitLoans {
 
         private final IntrusiveList<Account> requests = new IntrusiveList<>();
         private final List<PermitPool> ownPools;
+        private final Class<?> function;
 
-        private Borrower(List<PermitPool> ownPools) {
+        private Borrower(List<PermitPool> ownPools, Class<?> function) {
             this.ownPools = ownPools;
+            this.function = function;
+        }
+
+        /** Returns the class of the part's function, which identifies the same part in other calls. */
+        Class<?> function() {
+            return function;
         }
 
         Account openAccount(PermitContext holder) {

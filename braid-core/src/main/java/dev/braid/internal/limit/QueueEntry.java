@@ -86,7 +86,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     }
 
     long deadline() {
-        return context.deadlineNanos();
+        return requester.pausesTaskTimeout() ? context.fixedDeadlineNanos() : context.deadlineNanos();
     }
 
     /** Returns the time that the attempt had left when it arrived. */

@@ -3,6 +3,7 @@ package dev.braid.internal.limit;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.run.AttemptTokens;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,7 +42,19 @@ public final class RateAcquisition implements AttemptTokens {
     private final ContextNode context;
     private final RateClaim[] claims;
 
-    private final RateContext functionContext;
+    private final RateContext rateContext;
+
+    /** Null unless the attempt belongs to a part. */
+    private final @Nullable PartTokens part;
+
+    /** Whether this is the attempt's first acquisition, which also passes {@link RateCopies#last} of each rate that has copies. */
+    private final boolean isFirst;
+
+    /** The claim on that copy for each of the {@link #claims}; null until one of them has a copy. */
+    private @Nullable RateClaim @Nullable [] onCopies;
+
+    /** The {@link #claims}, followed by the claims on copies. */
+    private RateClaim[] all;
 
     private long ticket = NO_TICKET;
     private @Nullable RateClaim bottleneck;
@@ -61,15 +74,26 @@ public final class RateAcquisition implements AttemptTokens {
             weighted |= rate.cost() instanceof Cost.Computed;
             rate.limiter().usage().onAttempt(context);
         }
-        this.functionContext = new RateContext(context, claims, weighted);
+        this.rateContext = new RateContext(context, claims, weighted);
+        this.part = element instanceof PermitLoans.Borrower borrower ? new PartTokens(rateContext, claims, borrower.function()) : null;
+        this.isFirst = true;
+        this.all = claims;
     }
 
     /** Creates an acquisition that ranks ahead of all others, for an attempt that was already granted its tokens once. */
     RateAcquisition(RateClaim[] claims, ContextNode context) {
+        this(claims, context, Long.MIN_VALUE / 2 + TICKETS.incrementAndGet());
+    }
+
+    /** Creates a further acquisition for an attempt that has started. */
+    RateAcquisition(RateClaim[] claims, ContextNode context, long ticket) {
         this.context = context;
         this.claims = claims;
-        this.functionContext = new RateContext(context, claims, false);
-        this.ticket = Long.MIN_VALUE / 2 + TICKETS.incrementAndGet();
+        this.rateContext = new RateContext(context, claims, false);
+        this.part = null;
+        this.isFirst = false;
+        this.all = claims;
+        this.ticket = ticket;
     }
 
     @Override
@@ -81,9 +105,13 @@ public final class RateAcquisition implements AttemptTokens {
         return claims;
     }
 
+    public RateContext rateContext() {
+        return rateContext;
+    }
+
     /** Returns the context in which the task's function must run. */
-    public RateContext functionContext() {
-        return functionContext;
+    public ContextNode functionContext() {
+        return part != null ? part : rateContext;
     }
 
     /**
@@ -97,6 +125,14 @@ public final class RateAcquisition implements AttemptTokens {
             awaitBottleneck(requester, () -> {});
             Waiter.throwIfCancelled(context); // the attempt may have been cancelled just as it was signaled
         }
+        onStarted(requester);
+    }
+
+    /** Called once the attempt has been charged, before its function runs. */
+    void onStarted(Requester requester) {
+        if (part != null) {
+            part.onStarted(requester, ticket == NO_TICKET ? TICKETS.incrementAndGet() : ticket);
+        }
     }
 
     /** Charges all rates if the attempt may start now; otherwise charges no rate. */
@@ -106,7 +142,7 @@ public final class RateAcquisition implements AttemptTokens {
             return false;
         }
         long threshold = context.host().nanoTime() - DESCHEDULED_NANOS;
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             claim.postponeIfBefore(threshold);
         }
         return true;
@@ -115,7 +151,7 @@ public final class RateAcquisition implements AttemptTokens {
     /** Waits for a reservation at the rate that made {@link #tryCharge} fail. */
     void awaitBottleneck(Requester requester, Runnable onUnreachable) throws InterruptedException {
         RateClaim awaited = bottleneck();
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             if (claim != awaited) {
                 claim.startLease(awaited);
             }
@@ -124,6 +160,13 @@ public final class RateAcquisition implements AttemptTokens {
         entry.needsOtherRates = claims.length > 1;
         entry.listener = onUnreachable;
         awaited.await(entry, ticket);
+    }
+
+    /** Limits how long the attempt keeps its reservations while it waits for permits. */
+    void startShortLeases() {
+        for (RateClaim claim : all) {
+            claim.startShortLease();
+        }
     }
 
     /** Returns the claim that made {@link #tryCharge} fail. */
@@ -138,34 +181,71 @@ public final class RateAcquisition implements AttemptTokens {
 
     /** Called when the function has returned. */
     public void onSucceeded() {
+        if (part != null) {
+            part.onSucceeded();
+        }
         completeContext();
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             claim.onSucceeded();
         }
     }
 
     /** Called when {@link #acquire} or the function has thrown. */
     public void onThrew() {
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             claim.withdraw();
         }
+        if (part != null) {
+            part.onThrew();
+        }
         completeContext();
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             claim.onThrew();
         }
     }
 
     private @Nullable RateClaim lockAndCharge(int locked) {
-        synchronized (claims[locked].limiter) {
-            return locked + 1 < claims.length ? lockAndCharge(locked + 1) : chargeOrFindBottleneck();
+        synchronized (all[locked].limiter) {
+            if (isFirst && locked + 1 == claims.length) {
+                updateClaimsOnCopies();
+            }
+            return locked + 1 < all.length ? lockAndCharge(locked + 1) : chargeOrFindBottleneck();
         }
+    }
+
+    /** Runs before each check, because a rate can get its copies, or a part become known to read others, while the attempt is queued. */
+    private void updateClaimsOnCopies() {
+        boolean mayBeLast = part == null || !part.isKnownToRead();
+        for (int i = 0; i < claims.length; i++) {
+            RateCopies copies = mayBeLast ? claims[i].limiter.copies() : null;
+            RateClaim known = onCopies == null ? null : onCopies[i];
+            if ((copies == null) != (known == null)) {
+                if (known != null) {
+                    known.withdraw();
+                    known.onThrew();
+                }
+                onCopies = onCopies == null ? new RateClaim[claims.length] : onCopies;
+                onCopies[i] = copies == null ? null : claims[i].newClaimOn(copies.last);
+                all = withCopies(claims, onCopies);
+            }
+        }
+    }
+
+    private static RateClaim[] withCopies(RateClaim[] claims, @Nullable RateClaim[] onCopies) {
+        List<RateClaim> both = new ArrayList<>(List.of(claims));
+        for (RateClaim claim : onCopies) {
+            if (claim != null) {
+                both.add(claim);
+            }
+        }
+        return both.toArray(RateClaim[]::new);
     }
 
     /** Charges all rates and returns null, or charges none and returns the claim with the longest wait. */
     private @Nullable RateClaim chargeOrFindBottleneck() {
         RateClaim slowest = null;
         long longest = 0;
-        for (RateClaim claim : claims) {
+        for (RateClaim claim : all) {
             long wait = claim.check(ticket);
             if (wait > longest) {
                 longest = wait;
@@ -173,10 +253,15 @@ public final class RateAcquisition implements AttemptTokens {
             }
         }
         if (slowest == null) {
-            for (RateClaim claim : claims) {
+            for (RateClaim claim : all) {
                 claim.charge();
-                if (functionContext.hasEstimate) {
-                    claim.expectSettlement();
+            }
+            for (int i = 0; i < claims.length; i++) {
+                if (rateContext.hasEstimate) {
+                    claims[i].expectSettlement();
+                }
+                if (onCopies != null) {
+                    claims[i].addCopies(null, onCopies[i]);
                 }
             }
         } else if (ticket == NO_TICKET) {
@@ -186,11 +271,11 @@ public final class RateAcquisition implements AttemptTokens {
     }
 
     private void completeContext() {
-        if (functionContext.hasEstimate) {
+        if (rateContext.hasEstimate) {
             for (RateClaim claim : claims) {
                 claim.markSettled();
             }
         }
-        functionContext.complete();
+        rateContext.complete();
     }
 }

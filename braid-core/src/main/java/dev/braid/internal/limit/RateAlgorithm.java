@@ -18,6 +18,9 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Returns a new instance with the same rate and the given capacity. */
     RateAlgorithm withBurst(int tokens);
 
+    /** Returns a new instance with the same limit and no charges. */
+    RateAlgorithm unusedCopy();
+
     /** Returns a new bucket with the same average rate and capacity. */
     TokenBucket newBucket();
 

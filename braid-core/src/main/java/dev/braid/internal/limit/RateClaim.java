@@ -3,7 +3,10 @@ package dev.braid.internal.limit;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import dev.braid.internal.run.CurrentTask;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +46,19 @@ final class RateClaim {
     /** The length of the most recent lease, as a multiple of the limiter's refill time. */
     private double leaseRefills;
 
+    /** The limiter of the user's rate, which differs from {@link #limiter} if that is one of its {@link RateCopies}. */
+    private final RateLimiter original;
+
+    // The attempt's charged claims on the limiter's copies, which are settled with this claim. Guarded by the limiter's lock.
+    private @Nullable RateClaim lastCopy;
+    private @Nullable List<RateClaim> readCopies;
+
     RateClaim(RateLimiter limiter, long cost, Host host) {
+        this(limiter, limiter, cost, host);
+    }
+
+    private RateClaim(RateLimiter original, RateLimiter limiter, long cost, Host host) {
+        this.original = original;
         this.limiter = limiter;
         this.cost = cost;
         this.host = host;
@@ -62,7 +77,7 @@ final class RateClaim {
      * for a pause and never queues behind attempts that need tokens.
      */
     Object laneKey() {
-        return cost > 0 ? limiter : limiter.algorithm();
+        return cost > 0 ? original : original.algorithm();
     }
 
     /** Returns 0 if this rate limit lets the attempt start now. Otherwise, returns the estimated wait time. */
@@ -96,6 +111,7 @@ final class RateClaim {
     void markRejected() {
         synchronized (limiter) {
             rejected = true;
+            forEachCopy(RateClaim::markRejected);
         }
     }
 
@@ -174,6 +190,7 @@ final class RateClaim {
                 limiter.refund(host, charge, cost - actual, unsettled);
             }
             cost = actual;
+            forEachCopy(copy -> copy.settle(actual));
             markSettled();
         }
     }
@@ -212,6 +229,58 @@ final class RateClaim {
     void onThrew() {
         if (entry != null) {
             limiter.overload().onThrew(entry);
+        }
+    }
+
+    // Claims on the limiter's copies; see PartTokens
+
+    /** Returns a claim with the current cost. The caller must hold the limiter's lock. */
+    RateClaim newClaimOn(RateLimiter copy) {
+        return new RateClaim(limiter, copy, cost, host);
+    }
+
+    /** Returns the charged claim on {@link RateCopies#last}, or null if there is none. */
+    @Nullable RateClaim lastCopy() {
+        synchronized (limiter) {
+            return lastCopy;
+        }
+    }
+
+    void addCopies(@Nullable RateClaim afterRead, @Nullable RateClaim last) {
+        synchronized (limiter) {
+            lastCopy = last;
+            if (afterRead != null) {
+                readCopies = Objects.requireNonNullElseGet(readCopies, ArrayList::new);
+                readCopies.add(afterRead);
+            }
+        }
+    }
+
+    /** Refunds the tokens of {@link RateCopies#last} that have not been replenished yet. */
+    void refundLastCopy() {
+        synchronized (limiter) {
+            if (lastCopy != null) {
+                lastCopy.refundOutstanding();
+                lastCopy = null;
+            }
+        }
+    }
+
+    private void refundOutstanding() {
+        synchronized (limiter) {
+            long outstanding = limiter.algorithm().outstanding(limiter.now(host), mark, cost);
+            if (charge != null && outstanding > 0) {
+                limiter.refund(host, charge, outstanding, 0);
+            }
+        }
+    }
+
+    private void forEachCopy(Consumer<RateClaim> action) {
+        if (lastCopy != null) {
+            action.accept(lastCopy);
+        }
+        if (readCopies != null) {
+            readCopies.forEach(action);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.internal.limit;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
@@ -77,6 +78,10 @@ public final class RateLimiter {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
+    /** Null until a part uses this limiter. */
+    @GuardedBy("this")
+    private @Nullable RateCopies copies;
+
     public RateLimiter(RateAlgorithm algorithm) {
         this.algorithm = algorithm;
     }
@@ -101,6 +106,9 @@ public final class RateLimiter {
         long now = now(clock);
         if (nanos > pauseNanosLeft(now)) {
             pause = new RatePause(now + nanos, algorithm);
+            if (copies != null) {
+                copies.forEach(copy -> copy.pause(clock, nanos));
+            }
             serve();
         }
     }
@@ -118,6 +126,9 @@ public final class RateLimiter {
         long now = host == null ? 0 : host.nanoTime(); // not the caller's clock: switching to it would make all tokens available
         forgetPauseIfRecovered(now);
         algorithm.resize(now, permits);
+        if (copies != null) {
+            copies.forEach(copy -> copy.resize(permits));
+        }
         if (pause != null) {
             pause.follow(now, algorithm);
         }
@@ -160,10 +171,36 @@ public final class RateLimiter {
         if (host != clock) {
             host = clock;
             algorithm.reset(now);
+            copies = null;
             pause = null;
             reported.forget();
         }
         return now;
+    }
+
+    // Copies for parts
+
+    synchronized @Nullable RateCopies copies() {
+        return copies;
+    }
+
+    /** Returns the copies, and creates them if necessary. */
+    @CanIgnoreReturnValue
+    synchronized RateCopies requireCopies(Host clock) {
+        now(clock);
+        if (copies == null) {
+            copies = new RateCopies(this);
+        }
+        return copies;
+    }
+
+    /** Returns a limiter with the same limit and pause, and with all of its tokens. */
+    synchronized RateLimiter unusedCopy() {
+        var copy = new RateLimiter(algorithm.unusedCopy());
+        if (host != null) {
+            copy.pause(host, pauseNanosLeft(host.nanoTime()));
+        }
+        return copy;
     }
 
     // Starting an attempt

@@ -47,7 +47,7 @@ public final class RemoteTokens {
                 return true;
             }
         }
-        return ((RateAcquisition) tokens).functionContext().hasEstimate; // the next attempt may cost more
+        return ((RateAcquisition) tokens).rateContext().hasEstimate; // the next attempt may cost more
     }
 
     /** Takes over the tokens of a running attempt. Cancelling {@code context} aborts a renewal. */

@@ -19,4 +19,9 @@ public interface Requester {
     default boolean isHedge() {
         return false;
     }
+
+    /** Returns whether the attempt's task timeout stands still during the wait, so that only fixed deadlines can end the wait. */
+    default boolean pausesTaskTimeout() {
+        return false;
+    }
 }

@@ -88,6 +88,11 @@ public final class SlidingWindowLog implements RateAlgorithm {
     }
 
     @Override
+    public SlidingWindowLog unusedCopy() {
+        return new SlidingWindowLog(permits, period);
+    }
+
+    @Override
     public TokenBucket newBucket() {
         return new TokenBucket(permits, period, permits);
     }

@@ -53,6 +53,14 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     }
 
     @Override
+    public TokenBucket unusedCopy() {
+        var copy = new TokenBucket(initialPermits, period, initialBurst);
+        copy.permits = permits;
+        copy.burst = burst;
+        return copy;
+    }
+
+    @Override
     public TokenBucket newBucket() {
         return withBurst(burst);
     }

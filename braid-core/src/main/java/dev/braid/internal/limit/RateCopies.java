@@ -1,0 +1,67 @@
+package dev.braid.internal.limit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The copies of a rate limit that parts pass when they resume; see {@link PartTokens}. Guarded by the lock of the original limiter. A
+ * thread that needs several locks takes those of all originals before that of any copy.
+ */
+final class RateCopies {
+
+    /** Counts each attempt after its last read, or at its start if it reads no part. */
+    final RateLimiter last;
+
+    private final RateLimiter original;
+
+    /** The copy at index {@code i} counts the attempts that have just read their {@code i + 1}th part. */
+    private final List<RateLimiter> byRead = new ArrayList<>();
+
+    private final Map<Class<?>, ReadCount> readCounts = new WeakHashMap<>();
+
+    /** How many other parts the attempts of one function read. Thread-safe. */
+    static final class ReadCount {
+
+        private int most;
+        private int fewestOfSuccess = Integer.MAX_VALUE;
+
+        synchronized void onRead(int reads) {
+            most = Math.max(most, reads);
+        }
+
+        synchronized void onSucceeded(int reads) {
+            fewestOfSuccess = Math.min(fewestOfSuccess, reads);
+        }
+
+        /** Returns whether some attempt has read more than {@code reads} parts, and none has succeeded without doing so. */
+        synchronized boolean exceeds(int reads) {
+            return Math.min(most, fewestOfSuccess) > reads;
+        }
+    }
+
+    /** Earlier attempts need not be counted: while their tokens are outstanding, the original leaves only the rest to later ones. */
+    RateCopies(RateLimiter original) {
+        this.original = original;
+        this.last = original.unusedCopy();
+    }
+
+    /** Returns the copy for the attempts that have just read their {@code read}th part, counting from 1. */
+    RateLimiter afterRead(int read) {
+        while (byRead.size() < read) {
+            byRead.add(original.unusedCopy());
+        }
+        return byRead.get(read - 1);
+    }
+
+    ReadCount readCountOf(Class<?> function) {
+        return readCounts.computeIfAbsent(function, _ -> new ReadCount());
+    }
+
+    void forEach(Consumer<RateLimiter> action) {
+        action.accept(last);
+        byRead.forEach(action);
+    }
+}
