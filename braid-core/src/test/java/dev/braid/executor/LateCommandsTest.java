@@ -101,6 +101,84 @@ class LateCommandsTest {
     }
 
     @Test
+    void a_late_command_waits_behind_a_later_command_that_still_has_time() {
+        Simulation.inManySchedules(simulation -> {
+            try (ExecutorService executor = TIMED.withPermits(Permits.of(1)).executor()) {
+                executor.execute(() -> simulation.sleepUninterruptibly(6));
+                sleep(1);
+                executor.execute(() -> simulation.note("late"));
+                sleep(4);
+                executor.execute(() -> {
+                    simulation.note("in time");
+                    simulation.sleepUninterruptibly(1);
+                });
+                Simulation.awaitOthers();
+            }
+
+            assertThat(simulation.notes()).containsExactly("in time at 6", "late at 7");
+        });
+    }
+
+    static Stream<Named<Function<Permits, FanOut>>> pools() {
+        Permits older = Permits.of(4);
+        return Stream.of(
+                named("one pool", TIMED::withPermits),
+                named("behind another pool", permits -> TIMED.withPermits(older, permits)),
+                named("before another pool", permits -> TIMED.withPermits(permits, Permits.of(4))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pools")
+    void late_commands_that_ignore_their_cancellation_get_a_twentieth_of_an_overloaded_pool(Function<Permits, FanOut> policy) {
+        Simulation.withSchedule(0, simulation -> {
+            var inTime = new AtomicInteger();
+            var late = new AtomicInteger();
+            try (ExecutorService executor = policy.apply(Permits.of(1)).executor()) {
+                for (int second = 0; second < 100; second++) {
+                    for (int i = 0; i < 2; i++) {
+                        executor.execute(() -> {
+                            (Context.current().isCancelled() ? late : inTime).incrementAndGet();
+                            simulation.sleepUninterruptibly(1);
+                        });
+                    }
+                    sleep(1);
+                }
+
+                assertThat(inTime).hasValueGreaterThanOrEqualTo(94);
+                assertThat(late).hasValueBetween(4, 6);
+                Simulation.awaitOthers();
+            }
+
+            assertThat(inTime.get() + late.get()).isEqualTo(200);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("pools")
+    void late_commands_that_return_at_once_do_not_pile_up_under_overload(Function<Permits, FanOut> policy) {
+        Simulation.withSchedule(0, simulation -> {
+            var unstarted = new AtomicInteger();
+            try (ExecutorService executor = policy.apply(Permits.of(1)).executor()) {
+                for (int second = 0; second < 40; second++) {
+                    for (int i = 0; i < 5; i++) {
+                        unstarted.incrementAndGet();
+                        executor.execute(() -> {
+                            unstarted.decrementAndGet();
+                            if (!Context.current().isCancelled()) {
+                                simulation.sleepUninterruptibly(1);
+                            }
+                        });
+                    }
+                    sleep(1);
+
+                    assertThat(unstarted).as("the commands of the last 3 + 2 seconds").hasValueLessThanOrEqualTo(25);
+                }
+                Simulation.awaitOthers();
+            }
+        });
+    }
+
+    @Test
     void P4_a_late_command_does_not_wait_for_the_permit_of_its_own_submitter() {
         Simulation.inFewSchedules(simulation -> {
             Permits permits = Permits.of(1);

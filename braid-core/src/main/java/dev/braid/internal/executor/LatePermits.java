@@ -5,6 +5,7 @@ import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.limit.JointAcquisition;
 import dev.braid.internal.limit.LimitSet;
 import dev.braid.internal.limit.PermitRequest;
+import dev.braid.internal.limit.Requester;
 import dev.braid.internal.run.TaskWorker;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permits of a command that was cancelled before it started. Without them, a whole backlog would run at once when its deadline passes.
  * Such a command takes no token, because tokens are not returned, and would be missing for the commands that still have time.
+ * For the same reason, it waits behind those commands for its permits.
  */
 final class LatePermits implements AutoCloseable {
     private final CancellableContextNode context;
     private final JointAcquisition acquisition;
+    private boolean hasStarted;
+
+    private record LateCommand() implements Requester {
+
+        @Override
+        public Object policy() {
+            return LatePermits.class;
+        }
+
+        @Override
+        public boolean isLate() {
+            return true;
+        }
+    }
 
     private LatePermits(List<PermitRequest> permits, SubmittedTask command) {
         // The command was accepted, so no bound may reject it now.
@@ -41,7 +57,9 @@ final class LatePermits implements AutoCloseable {
                 permits.forEach(request -> request.requireNoneHeld(submitter));
             }
             late = new LatePermits(permits, command);
-            late.acquisition.acquire(() -> LatePermits.class);
+            late.acquisition.acquire(new LateCommand());
+            late.acquisition.countAsLate(1);
+            late.hasStarted = true;
             return late;
         } catch (Throwable unavailable) {
             if (late != null) {
@@ -59,6 +77,9 @@ final class LatePermits implements AutoCloseable {
     @Override
     public void close() {
         try {
+            if (hasStarted) {
+                acquisition.countAsLate(-1);
+            }
             context.cancel(); // an adaptive pool must not learn from a command that only had to give up
             acquisition.onThrew();
         } finally {

@@ -93,6 +93,13 @@ public final class JointAcquisition {
         }
     }
 
+    /** Adds the permits to those that late commands hold in each pool, or subtracts them if {@code sign} is -1. */
+    public void countAsLate(int sign) {
+        for (PermitContext pool : pools) {
+            pool.pool().addHeldByLate(sign * pool.weight());
+        }
+    }
+
     public void onSucceeded() {
         if (rates != null) {
             rates.onSucceeded();
@@ -130,7 +137,8 @@ public final class JointAcquisition {
         // If a lane may hold this attempt back, do not record the attempt as waiting for this pool. Otherwise the attempt's yielded permits
         // would block other attempts even while this pool has free permits.
         boolean usesLanes = !returning && (awaited.pool() == limits.getFirst() || awaited.pool().hasLane(keys));
-        yieldAll(usesLanes ? List.of(limits) : List.of(awaited.pool(), limits), returning ? 2 * nanosReturning : 0);
+        List<Object> lanes = usesLanes ? List.of(limits) : List.of(awaited.pool(), limits);
+        yieldAll(requester.isLate() ? List.of() : lanes, returning ? 2 * nanosReturning : 0); // a late command holds nobody back
         if (rates != null) {
             rates.startShortLeases();
         }

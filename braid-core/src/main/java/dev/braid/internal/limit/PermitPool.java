@@ -66,6 +66,9 @@ public final class PermitPool extends PermitSource {
     private final WaitLine returning = new WaitLine();
 
     @GuardedBy("this")
+    private final LateLine late = new LateLine(this);
+
+    @GuardedBy("this")
     private long lastTicket;
 
     @GuardedBy("this")
@@ -280,6 +283,8 @@ public final class PermitPool extends PermitSource {
         waiting.add(entry, ++lastTicket);
         if (entry.returning) {
             returning.place(entry);
+        } else if (entry.isLate) {
+            late.add(entry);
         }
         setQueued(QUEUED);
         serve(); // permits may have been released meanwhile
@@ -304,6 +309,11 @@ public final class PermitPool extends PermitSource {
     /** Adjusts the number of reserved permits. After a decrease, the caller must {@link #serve} the queue. */
     void addReserved(int change) {
         reserved.addAndGet(change);
+    }
+
+    /** Records that a late command has started or, if {@code permits} is negative, finished. */
+    synchronized void addHeldByLate(int permits) {
+        late.addHeld(permits);
     }
 
     synchronized void extendLease(List<Object> limits, long now, long nanos) {
@@ -340,7 +350,7 @@ public final class PermitPool extends PermitSource {
 
     synchronized void serve() {
         for (QueueEntry next; hasRoomFor(taken(), 1) && (next = next()) != null; ) {
-            boolean selected = next.returning || waiting.trySelect(next);
+            boolean selected = next.returning || next.isLate || waiting.trySelect(next);
             lanes.onMoved(next);
             if (!selected) {
                 continue;
@@ -350,6 +360,7 @@ public final class PermitPool extends PermitSource {
             }
             state.getAndAdd(next.cost);
             remove(next);
+            late.onGranted(next);
             next.granted = true;
             next.listener.run();
             next.waiter.signal();
@@ -367,7 +378,7 @@ public final class PermitPool extends PermitSource {
 
     @GuardedBy("this")
     private @Nullable QueueEntry next() {
-        return returning.first() == null ? lanes.first(total, held(), reserved.get()) : returning.first();
+        return returning.first() == null ? late.firstOr(lanes.first(total, held(), reserved.get())) : returning.first();
     }
 
     @GuardedBy("this") // only the lock's holder changes this bit

@@ -18,6 +18,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
 
     final Requester requester;
     final boolean isHedge;
+    final boolean isLate;
 
     final long cost;
 
@@ -77,6 +78,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
         this.context = context;
         this.requester = requester;
         this.isHedge = requester.isHedge();
+        this.isLate = requester.isLate();
         this.cost = cost;
         this.arrivedAt = hasDeadline() ? host().nanoTime() : 0;
     }

@@ -20,6 +20,11 @@ public interface Requester {
         return false;
     }
 
+    /** Returns whether the request is for a command that was cancelled before it started; see {@link LateLine}. */
+    default boolean isLate() {
+        return false;
+    }
+
     /** Returns whether the attempt's task timeout stands still during the wait, so that only fixed deadlines can end the wait. */
     default boolean pausesTaskTimeout() {
         return false;

@@ -39,10 +39,11 @@ final class WaitQueue {
     void add(QueueEntry entry, long ticket) {
         entry.ticket = ticket;
         entry.position = ticket;
-        if (!entry.hasDeadline() && !entry.returning) {
+        boolean isInOrder = !entry.returning && !entry.isLate;
+        if (!entry.hasDeadline() && isInOrder) {
             highestTicketWithoutDeadline = Math.max(highestTicketWithoutDeadline, ticket);
         }
-        if (!entry.returning && overload.isActive(entry.host()) && overload.onQueued(entry) && size > 0) {
+        if (isInOrder && overload.isActive(entry.host()) && overload.onQueued(entry) && size > 0) {
             entry.position = Math.min(ticket, Math.max(highestSelectedPosition, highestTicketWithoutDeadline));
         }
         main.place(entry);

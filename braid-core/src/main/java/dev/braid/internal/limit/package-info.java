@@ -11,7 +11,8 @@
  * <li><b>Both.</b> A {@code JointAcquisition} acquires from all the pools and rates in a {@code LimitSet}. While the acquisition waits for
  *     one limit, {@code PoolLanes} lets other attempts use the acquisition's permits.
  * <li><b>Waiting.</b> Limits keep a {@code QueueEntry} for each waiting attempt in a {@code WaitQueue}. Under overload,
- *     {@code OverloadControl} decides which entries to skip, using a {@code CallHistory} and a {@code DurationEstimate} per policy.
+ *     {@code OverloadControl} decides which entries to skip, using a {@code CallHistory} and a {@code DurationEstimate} per policy. An
+ *     executor's cancelled commands wait in a pool's {@code LateLine}.
  * </ul>
  */
 @NullMarked
