@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Dependencies.</b> A part may itself wait for another part. The wait counts against deadlines, but not against the part's
  * {@linkplain FanOut#withTaskTimeout task timeout} or hedge delay, so read the context's remaining time only after the wait. The wait
- * throws an {@link IllegalStateException} if parts wait for each other, or if waiting parts occupy the whole concurrency limit. Where such
- * a deadlock is possible but not certain, for example in a hedge or a nested call, the task timeout keeps running instead.
+ * throws an {@link IllegalStateException} if parts wait for each other, or if waiting parts occupy the whole concurrency limit. It does not
+ * throw if one of those parts will give up: a part whose own deadline is earlier than the call's, or an optional part with a task timeout,
+ * which then starts running again. Where a deadlock is possible but not certain, for example in a hedge or a nested call, the task timeout
+ * keeps running too.
  *
  * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
  * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside that part.

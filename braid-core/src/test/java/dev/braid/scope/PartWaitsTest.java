@@ -14,10 +14,13 @@ import dev.braid.Outcome;
 import dev.braid.Parts;
 import dev.braid.Permits;
 import dev.braid.Retry;
+import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -154,6 +157,116 @@ class PartWaitsTest {
                     return page.required("b", after(1));
                 }))
                 .isInstanceOf(TaskTimeoutException.class));
+    }
+
+    /** How an optional part gives up its wait after 6 s. */
+    enum Limit { TIMEOUT, DEADLINE, TASK_TIMEOUT, TASK_TIMEOUT_AROUND_NESTED_CALL, CONTEXT, NESTED_CALL }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_part_that_will_give_up_its_slot_is_not_in_a_deadlock(Limit limit) {
+        for (int adsDelay : List.of(1, 3)) { // the ads wait before or after the cart does
+            inManySchedules(_ -> {
+                var user = new AtomicReference<Parts.Required<String>>();
+
+                String answer = PLAIN.withLimit(2).withTimeout(ofSeconds(60)).parts(page -> {
+                    var ads = givingUp(page, limit, adsDelay, () -> user.get().get());
+                    var cart = page.required("cart", () -> after(2).call() + user.get().get());
+                    user.set(page.required("user", () -> " for Ada"));
+                    return cart.get() + ads.or(", no ads");
+                });
+
+                assertThat(answer).isEqualTo("2 for Ada, no ads");
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_cycle_with_a_part_that_will_give_up_is_not_a_deadlock(Limit limit) {
+        for (int adsDelay : List.of(1, 3)) {
+            inManySchedules(_ -> {
+                var cart = new AtomicReference<Parts.Required<String>>();
+
+                String answer = PLAIN.parts(page -> {
+                    var ads = givingUp(page, limit, adsDelay, () -> cart.get().get());
+                    cart.set(page.required("cart", () -> after(2).call() + ads.or(", no ads")));
+                    return cart.get().get();
+                });
+
+                assertThat(answer).isEqualTo("2, no ads");
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TIMEOUT", "TASK_TIMEOUT"})
+    void a_required_part_does_not_time_out_while_an_optional_part_breaks_a_deadlock(Limit limit) {
+        inManySchedules(_ -> {
+            var cart = new AtomicReference<Parts.Required<String>>();
+
+            String answer = TIMED.parts(page -> {
+                var ads = givingUp(page, limit, 1, () -> cart.get().get());
+                cart.set(page.required("cart", () -> after(2).call() + ads.or(", no ads")));
+                return cart.get().get();
+            });
+
+            assertThat(answer).isEqualTo("2, no ads");
+        });
+    }
+
+    @Test
+    void an_optional_part_that_only_waits_for_a_cycle_keeps_its_task_timeout_paused() {
+        inManySchedules(_ -> {
+            var cart = new AtomicReference<Parts.Required<String>>();
+
+            String answer = PLAIN.parts(page -> {
+                var ads = givingUp(page, Limit.TASK_TIMEOUT, 1, () -> cart.get().get());
+                cart.set(page.required("cart", () -> after(2).call() + ads.or(", no ads")));
+                return page.optional("total", TIMED, cart.get()::get).or("no total");
+            });
+
+            assertThat(answer).isEqualTo("2, no ads");
+        });
+    }
+
+    @Test
+    void P4_a_deadlock_is_reported_if_only_the_deadline_of_the_whole_call_would_break_it() {
+        inManySchedules(_ -> assertThatThrownBy(() -> PLAIN.withLimit(1).withTimeout(ofSeconds(60)).parts(
+                        page -> page.required("a", PLAIN.withTimeout(ofSeconds(90)), () -> page.required("b", after(1)).get())))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("concurrency limit"));
+    }
+
+    @Test
+    void P4_a_deadline_outside_of_a_cycle_does_not_hide_the_deadlock() {
+        inManySchedules(_ -> assertThatThrownBy(() -> PLAIN.parts(page -> {
+                    var b = new AtomicReference<Parts.Required<String>>();
+                    var a = page.required("a", () -> after(2).call() + b.get().get());
+                    b.set(page.required("b", a::get));
+                    return givingUp(page, Limit.TIMEOUT, 1, a::get).or("");
+                }))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("part (a)", "part (b)"));
+    }
+
+    private static Parts.Optional<String> givingUp(Parts page, Limit limit, int delay, TaskCallable<String, RuntimeException> wait) {
+        Duration patience = ofSeconds(6);
+        FanOut policy = switch (limit) {
+            case TIMEOUT -> PLAIN.withTimeout(patience);
+            case DEADLINE -> PLAIN.withDeadline(Context.current().withTimeout(patience).deadline().orElseThrow());
+            case TASK_TIMEOUT, TASK_TIMEOUT_AROUND_NESTED_CALL -> PLAIN.withTaskTimeout(patience);
+            case CONTEXT, NESTED_CALL -> PLAIN;
+        };
+        return page.optional("ads", policy, () -> {
+            sleep(delay);
+            return switch (limit) {
+                case TIMEOUT, DEADLINE, TASK_TIMEOUT -> wait.call();
+                case TASK_TIMEOUT_AROUND_NESTED_CALL -> PLAIN.call(wait);
+                case CONTEXT -> Context.current().withTimeout(patience).call(wait);
+                case NESTED_CALL -> PLAIN.withTimeout(patience).call(wait);
+            };
+        });
     }
 
     /** Runs a part that may wait for another one, which takes 10 s. */

@@ -16,30 +16,66 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Pauses the task timeout and hedge delay of a part while it waits for another part of the same call.
  *
- * <p>A paused timeout cannot break a deadlock, so this class records who waits for whom. A wait that is certain to deadlock throws. A wait
- * in a hedge, a nested call or a context of its own may be abandoned, as in a race with a cache. If a deadlock depends on such a wait, the
- * timeout keeps running instead.
+ * <p>A paused timeout cannot break a deadlock, so this class records who waits for whom. What happens to a wait that completes a deadlock
+ * depends on the best {@link Exit} of the waits in it:
+ * <ul>
+ * <li>A part's own deadline will break it, so nothing needs to happen.
+ * <li>The task timeouts of optional parts run again. Those of required parts stay paused, because they would fail the call.
+ * <li>A wait in a hedge, a nested call or a context of its own may be abandoned, as in a race with a cache. In case it is not, the new
+ *     waiter's task timeout keeps running or, if it has none, the timeouts of the others run again.
+ * <li>Otherwise, the wait throws.
+ * </ul>
  *
  * <p>After the wait, a part passes its rate limits again; see {@link PartTokens}. It does so last, with its permits in hand, because parts
  * would bunch up again if they then had to wait for permits.
  */
 final class PartWaits {
 
-    /** @param isFirm whether the part can do nothing else until the awaited part has finished */
-    private record PartWait(PartFork<?> waiter, PartFork<?> awaited, ContextNode context, boolean isFirm) {
+    /** What can finish a wait if the awaited part never does, from worst to best. */
+    private enum Exit {
+        /** Nothing, short of failing the whole call. */
+        NONE,
+        /** Possibly other code of the waiting part, because the wait is in a hedge, a nested call or a context of its own. */
+        UNKNOWN,
+        /** The task timeout of an optional part, unless it is paused. */
+        TASK_TIMEOUT,
+        /** The part's own deadline. */
+        DEADLINE
+    }
+
+    private static final class PartWait {
+
+        final PartFork<?> waiter;
+        final PartFork<?> awaited;
+        final ContextNode context;
+        final Exit exit;
+
+        /** The timers that are paused for this wait. Used under the lock of the {@code PartWaits}. */
+        final List<PausableTimer> paused = new ArrayList<>();
+
+        PartWait(PartFork<?> waiter, PartFork<?> awaited, ContextNode context, Exit exit) {
+            this.waiter = waiter;
+            this.awaited = awaited;
+            this.context = context;
+            this.exit = exit;
+        }
 
         boolean isBlocked() {
             return !awaited.hasEnded() && !context.isCancelledHereOrAbove();
+        }
+
+        /** Leaves the hedge delay paused, because only the waiting thread can resume it, and a hedge would wait too. */
+        void resumeTaskTimeouts() {
+            paused.stream().filter(PartAttempt.class::isInstance).forEach(PausableTimer::resume);
+            paused.removeIf(PartAttempt.class::isInstance);
         }
     }
 
@@ -58,6 +94,10 @@ final class PartWaits {
 
         Caller(ContextNode context) {
             this.context = context;
+        }
+
+        boolean hasTaskTimeout() {
+            return timers.stream().anyMatch(PartAttempt.class::isInstance);
         }
     }
 
@@ -130,15 +170,23 @@ final class PartWaits {
             block.run();
             return;
         }
-        var wait = new PartWait(caller.part, awaited, caller.context, caller.isDirect);
-        List<PausableTimer> timers = add(wait) ? caller.timers : List.of();
-        timers.forEach(PausableTimer::pause);
+        var wait = new PartWait(caller.part, awaited, caller.context, exitOf(caller, caller.part));
+        add(wait, caller);
         try {
             block.run();
         } finally {
             remove(wait);
-            timers.forEach(PausableTimer::resume);
         }
+    }
+
+    private Exit exitOf(Caller caller, PartFork<?> part) {
+        if (!caller.isDirect) {
+            return Exit.UNKNOWN;
+        }
+        if (caller.context.fixedDeadlineNanos() != scope.context().fixedDeadlineNanos()) {
+            return Exit.DEADLINE;
+        }
+        return part.isOptional() && caller.hasTaskTimeout() ? Exit.TASK_TIMEOUT : Exit.NONE;
     }
 
     /** As at the start of an attempt, the wait for tokens counts against neither the task timeout nor the hedge delay. */
@@ -151,49 +199,81 @@ final class PartWaits {
         }
     }
 
-    /** Records a wait, and returns whether it will finish without the help of a task timeout. */
-    private synchronized boolean add(PartWait wait) {
-        if (wait.isFirm && wait.isBlocked()) {
-            if (closesCycle(wait, PartWait::isFirm)) {
+    /** Records a wait, and pauses the caller's timers unless they may be needed to break a deadlock. */
+    private synchronized void add(PartWait wait, Caller caller) {
+        if (wait.exit == Exit.NONE && wait.isBlocked()) {
+            if (!cycleOf(wait, Exit.NONE).isEmpty()) {
                 throw deadlock(wait, "which is waiting for it, directly or through other parts; remove one of the dependencies");
             }
-            if (fillsSlots(wait, PartWait::isFirm)) {
+            if (!slotHolders(wait, Exit.NONE).isEmpty()) {
                 throw deadlock(wait, "but waiting parts occupy all " + plan.limits().limit() + " slots of the concurrency limit;"
                         + " use FanOut.unlimited(), and limit the parts with Permits");
             }
         }
-        boolean mayDeadlock = closesCycle(wait, _ -> true) || fillsSlots(wait, _ -> true) || mayStarveOfSlots(wait);
+        boolean needsOwnTimeout = !deadlockOf(wait, Exit.UNKNOWN).isEmpty() || (wait.exit != Exit.DEADLINE && mayStarveOfSlots(wait));
+        if (!needsOwnTimeout) {
+            wait.paused.addAll(caller.timers);
+            wait.paused.forEach(PausableTimer::pause);
+        }
+        for (PartWait stuck : deadlockOf(wait, Exit.TASK_TIMEOUT)) {
+            if (stuck.exit == Exit.TASK_TIMEOUT || (needsOwnTimeout && !caller.hasTaskTimeout())) {
+                stuck.resumeTaskTimeouts();
+            }
+        }
         waits.computeIfAbsent(wait.awaited, _ -> new ArrayList<>(2)).add(wait);
-        return !mayDeadlock;
     }
 
     private synchronized void remove(PartWait wait) {
         waits.computeIfPresent(wait.awaited, (_, all) -> all.remove(wait) && all.isEmpty() ? null : all);
+        wait.paused.forEach(PausableTimer::resume);
+    }
+
+    /** Returns the waits that deadlock with {@code wait}, including that one. Ignores waits with a better exit than {@code best}. */
+    @GuardedBy("this")
+    private List<PartWait> deadlockOf(PartWait wait, Exit best) {
+        if (wait.exit.compareTo(best) > 0) {
+            return List.of();
+        }
+        List<PartWait> ofSlots = slotHolders(wait, best);
+        return ofSlots.isEmpty() ? cycleOf(wait, best) : ofSlots;
     }
 
     /** Searches backward, because usually no part is waiting for the new waiter yet. */
     @GuardedBy("this")
-    private boolean closesCycle(PartWait wait, Predicate<PartWait> counts) {
-        Set<PartFork<?>> blocked = new HashSet<>(List.of(wait.waiter));
-        Deque<PartFork<?>> unvisited = new ArrayDeque<>(blocked);
+    private List<PartWait> cycleOf(PartWait wait, Exit best) {
+        Map<PartFork<?>, List<PartWait>> byWaiter = new HashMap<>(Map.of(wait.waiter, new ArrayList<>()));
+        Deque<PartFork<?>> unvisited = new ArrayDeque<>(byWaiter.keySet());
         while (!unvisited.isEmpty()) {
             for (PartWait other : waits.getOrDefault(unvisited.pop(), List.of())) {
-                if (counts.test(other) && other.isBlocked() && blocked.add(other.waiter)) {
-                    unvisited.push(other.waiter);
+                if (other.exit.compareTo(best) <= 0 && other.isBlocked()) {
+                    if (!byWaiter.containsKey(other.waiter)) {
+                        unvisited.push(other.waiter);
+                    }
+                    byWaiter.computeIfAbsent(other.waiter, _ -> new ArrayList<>()).add(other);
                 }
             }
         }
-        return blocked.contains(wait.awaited);
+        if (!byWaiter.containsKey(wait.awaited)) {
+            return List.of();
+        }
+        List<PartWait> cycle = new ArrayList<>(List.of(wait)); // leaves out the parts that only wait for the cycle
+        for (int i = 0; i < cycle.size(); i++) {
+            cycle.addAll(Objects.requireNonNullElse(byWaiter.remove(cycle.get(i).awaited), List.of()));
+        }
+        return cycle;
     }
 
+    /** Returns the waits of the parts that occupy the concurrency limit, or none if a slot is left. */
     @GuardedBy("this")
-    private boolean fillsSlots(PartWait wait, Predicate<PartWait> counts) {
-        if (!plan.limits().isLimited()) {
-            return false;
+    private List<PartWait> slotHolders(PartWait wait, Exit best) {
+        if (!plan.limits().isLimited() || !wait.isBlocked()) {
+            return List.of();
         }
-        Set<PartFork<?>> blocked = new HashSet<>(List.of(wait.waiter));
-        waits.values().stream().flatMap(List::stream).filter(counts.and(PartWait::isBlocked)).forEach(other -> blocked.add(other.waiter));
-        return wait.isBlocked() && blocked.size() >= plan.limits().limit();
+        List<PartWait> blocked = new ArrayList<>(List.of(wait));
+        waits.values().stream().flatMap(List::stream)
+                .filter(other -> other.exit.compareTo(best) <= 0 && other.isBlocked())
+                .forEach(blocked::add);
+        return blocked.stream().map(each -> each.waiter).distinct().count() >= plan.limits().limit() ? blocked : List.of();
     }
 
     /** Returns whether the slot that the awaited part needs may be occupied by a part that is queued for the waiter's permits. */
