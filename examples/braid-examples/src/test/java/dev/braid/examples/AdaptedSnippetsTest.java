@@ -43,6 +43,18 @@ class AdaptedSnippetsTest {
             }
             """;
 
+    /** Requests 500 pages per second, five times what the permits serve at 200 ms each, and prints the distinct response times. */
+    private static final String PAGES_UNDER_LOAD = """
+            void main() throws Exception {
+                IO.print(new TreeSet<>(FanOut.unlimited().map(IntStream.range(0, 200).boxed().toList(), i -> {
+                    Duration start = Duration.ofMillis(2 * i);
+                    Context.sleep(start);
+                    page();
+                    return dev.braid.test.VirtualTime.elapsed().minus(start);
+                })));
+            }
+            """;
+
     private final StoppedClock clock = new StoppedClock();
 
     @TempDir
@@ -93,6 +105,19 @@ class AdaptedSnippetsTest {
                 main -> VirtualTime.call(() -> Tenant.callAs("acme", () -> SnippetsTest.printedBy(main))));
 
         assertThat(printed).contains("last line: 149,acme,acme");
+    }
+
+    @Test
+    void a_hung_reviews_service_delays_no_page_beyond_the_timeout_of_its_part() throws Exception {
+        String code = edited("guide.md", "Optional results and fallbacks", Map.of(
+                "void main()", "void page()",
+                "IO.println(page);", "",
+                "fetchReviews() throws IOException", "fetchReviews() throws InterruptedException",
+                "throw new IOException(\"HTTP 503\");", "Context.sleep(Duration.ofDays(1)); return List.of();"));
+
+        String printed = run(code + PAGES_UNDER_LOAD, main -> VirtualTime.call(() -> SnippetsTest.printedBy(main)));
+
+        assertThat(printed).isEqualTo("[PT0.2S]");
     }
 
     /** Runs the guide's crawler against a server that responds to each page with the given status. */
