@@ -55,9 +55,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Braid cannot see when a part calls its service. The quota holds for all of a rate's attempts together if the parts read their
  * dependencies first, or if they all call the service at the same point, such as before their first read. If they do so at different
- * points, each of these groups stays within the quota, but their sum can briefly exceed it. A rate remembers which functions always read
- * other parts, and gives those its full throughput. If a function sometimes succeeds with fewer reads, a token can stay unused while it
- * waits.
+ * points, each of these groups stays within the quota, but their sum can briefly exceed it. A part that reads another only after its call
+ * is paced needlessly, so combine such results in the block.
+ *
+ * <p>A rate remembers which functions always read other parts, and gives those its full throughput. The first attempts that skip such a
+ * read can exceed the quota. From then on, the function must leave a token unused while it waits, which lowers the throughput if the rate
+ * is fully used. To avoid both, use a separate lambda for the case that needs no other part.
  *
  * <p><b>Permits.</b> If one part waits for another and none of the call's {@link Permits} are free, the waiting part lends its permits to
  * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait, or merely lent if the

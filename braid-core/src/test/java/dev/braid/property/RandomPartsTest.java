@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Parts;
 import dev.braid.Permits;
+import dev.braid.Rate;
 import dev.braid.Retry;
 import dev.braid.TaskCallable;
 import dev.braid.TaskTimeoutException;
@@ -47,6 +48,7 @@ class RandomPartsTest {
         final Random random;
         final List<Permits> pools;
         final List<Permits> pagePools;
+        final List<Rate> rates = List.of(Rate.of(1, ofMillis(15)), Rate.slidingWindow(5, ofMillis(40)).weighing(_ -> 2));
         final Map<Permits, Integer> working = new HashMap<>();
         final List<Result> results = new ArrayList<>();
 
@@ -103,6 +105,9 @@ class RandomPartsTest {
             FanOut policy = random.nextBoolean() ? FanOut.unlimited() : FanOut.unlimited().closingDiscarded();
             if (!permits.isEmpty()) {
                 policy = policy.withPermits(permits.getFirst(), permits.stream().skip(1).toArray(Permits[]::new));
+            }
+            for (Rate rate : some(rates, 4)) {
+                policy = policy.withRate(rate);
             }
             policy = random.nextInt(3) == 0 ? policy.withRetry(Retry.times(1).backoff(ofMillis(7))) : policy;
             return random.nextInt(3) == 0 ? policy.withHedge(ofMillis(3 + random.nextInt(10))) : policy;

@@ -53,7 +53,10 @@ class PartRatesTest {
         }
 
         long peak() {
-            return arrivals.stream().mapToLong(from -> arrivals.stream().filter(at -> at >= from && at < from + 12).count()).max().orElse(0);
+            return arrivals.stream()
+                    .mapToLong(from -> arrivals.stream().filter(at -> at >= from && at < from + 12).count())
+                    .max()
+                    .orElseThrow();
         }
     }
 

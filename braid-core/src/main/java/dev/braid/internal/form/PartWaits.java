@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Pauses the task timeout and hedge delay of a part while it waits for another part of the same call.
  *
  * <p>A paused timeout cannot break a deadlock, so this class records who waits for whom. What happens to a wait that completes a deadlock
- * depends on the best {@link Exit} of the waits in it:
+ * depends on the best {@link WaitExit} of the waits in it:
  * <ul>
  * <li>A part's own deadline will break it, so nothing needs to happen.
  * <li>The task timeouts of optional parts run again. Those of required parts stay paused, because they would fail the call.
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class PartWaits {
 
     /** What can finish a wait if the awaited part never does, from worst to best. */
-    private enum Exit {
+    private enum WaitExit {
         /** Nothing, short of failing the whole call. */
         NONE,
         /** Possibly other code of the waiting part, because the wait is in a hedge, a nested call or a context of its own. */
@@ -56,12 +56,12 @@ final class PartWaits {
         final PartFork<?> waiter;
         final PartFork<?> awaited;
         final ContextNode context;
-        final Exit exit;
+        final WaitExit exit;
 
         /** The timers that are paused for this wait. Used under the lock of the {@code PartWaits}. */
         final List<PausableTimer> paused = new ArrayList<>();
 
-        PartWait(PartFork<?> waiter, PartFork<?> awaited, ContextNode context, Exit exit) {
+        PartWait(PartFork<?> waiter, PartFork<?> awaited, ContextNode context, WaitExit exit) {
             this.waiter = waiter;
             this.awaited = awaited;
             this.context = context;
@@ -80,7 +80,7 @@ final class PartWaits {
     }
 
     /** The code that reads a part, with the timers and tokens of the parts that enclose it. */
-    private static final class Caller {
+    private static final class PartReader {
 
         final ContextNode context;
         final List<PausableTimer> timers = new ArrayList<>();
@@ -92,7 +92,7 @@ final class PartWaits {
         /** Whether the code runs directly in the part's only attempt, rather than in a hedge, a nested call or a context of its own. */
         boolean isDirect;
 
-        Caller(ContextNode context) {
+        PartReader(ContextNode context) {
             this.context = context;
         }
 
@@ -115,7 +115,7 @@ final class PartWaits {
 
     /** Runs {@code block}, which waits for {@code awaited}, unless that part has finished. Then waits for the caller's rate limits. */
     void await(PartFork<?> awaited, TaskRunnable<RuntimeException> block) throws InterruptedException {
-        Caller caller = findCaller(CurrentContext.node());
+        PartReader caller = findCaller(CurrentContext.node());
         if (caller == null) {
             if (!awaited.hasEnded()) {
                 block.run();
@@ -135,8 +135,8 @@ final class PartWaits {
     }
 
     /** Returns null if the calling code is not inside this call, or no part waits for it. */
-    private @Nullable Caller findCaller(ContextNode context) {
-        var caller = new Caller(context);
+    private @Nullable PartReader findCaller(ContextNode context) {
+        var caller = new PartReader(context);
         for (ContextNode node = context; node != scope.context(); node = node.enclosingContext()) {
             if (node == null || (!ContextNode.isCancellable(node) && !node.isShielding())) {
                 return null; // no part waits for the code in a detached context
@@ -165,7 +165,7 @@ final class PartWaits {
         return caller;
     }
 
-    private void awaitPart(Caller caller, PartFork<?> awaited, TaskRunnable<RuntimeException> block) throws InterruptedException {
+    private void awaitPart(PartReader caller, PartFork<?> awaited, TaskRunnable<RuntimeException> block) throws InterruptedException {
         if (caller.part == null || caller.context.isCancelled()) {
             block.run();
             return;
@@ -179,18 +179,18 @@ final class PartWaits {
         }
     }
 
-    private Exit exitOf(Caller caller, PartFork<?> part) {
+    private WaitExit exitOf(PartReader caller, PartFork<?> part) {
         if (!caller.isDirect) {
-            return Exit.UNKNOWN;
+            return WaitExit.UNKNOWN;
         }
         if (caller.context.fixedDeadlineNanos() != scope.context().fixedDeadlineNanos()) {
-            return Exit.DEADLINE;
+            return WaitExit.DEADLINE;
         }
-        return part.isOptional() && caller.hasTaskTimeout() ? Exit.TASK_TIMEOUT : Exit.NONE;
+        return part.isOptional() && caller.hasTaskTimeout() ? WaitExit.TASK_TIMEOUT : WaitExit.NONE;
     }
 
     /** As at the start of an attempt, the wait for tokens counts against neither the task timeout nor the hedge delay. */
-    private static void awaitTokens(Caller caller, PartTokens tokens, PartFork<?> awaited) throws InterruptedException {
+    private static void awaitTokens(PartReader caller, PartTokens tokens, PartFork<?> awaited) throws InterruptedException {
         caller.timers.forEach(PausableTimer::pause);
         try {
             tokens.resumeAfter(awaited);
@@ -200,23 +200,24 @@ final class PartWaits {
     }
 
     /** Records a wait, and pauses the caller's timers unless they may be needed to break a deadlock. */
-    private synchronized void add(PartWait wait, Caller caller) {
-        if (wait.exit == Exit.NONE && wait.isBlocked()) {
-            if (!cycleOf(wait, Exit.NONE).isEmpty()) {
+    private synchronized void add(PartWait wait, PartReader caller) {
+        if (wait.exit == WaitExit.NONE && wait.isBlocked()) {
+            if (!cycleOf(wait, WaitExit.NONE).isEmpty()) {
                 throw deadlock(wait, "which is waiting for it, directly or through other parts; remove one of the dependencies");
             }
-            if (!slotHolders(wait, Exit.NONE).isEmpty()) {
+            if (!slotHolders(wait, WaitExit.NONE).isEmpty()) {
                 throw deadlock(wait, "but waiting parts occupy all " + plan.limits().limit() + " slots of the concurrency limit;"
                         + " use FanOut.unlimited(), and limit the parts with Permits");
             }
         }
-        boolean needsOwnTimeout = !deadlockOf(wait, Exit.UNKNOWN).isEmpty() || (wait.exit != Exit.DEADLINE && mayStarveOfSlots(wait));
+        boolean needsOwnTimeout = !deadlockOf(wait, WaitExit.UNKNOWN).isEmpty()
+                || (wait.exit != WaitExit.DEADLINE && mayStarveOfSlots(wait));
         if (!needsOwnTimeout) {
             wait.paused.addAll(caller.timers);
             wait.paused.forEach(PausableTimer::pause);
         }
-        for (PartWait stuck : deadlockOf(wait, Exit.TASK_TIMEOUT)) {
-            if (stuck.exit == Exit.TASK_TIMEOUT || (needsOwnTimeout && !caller.hasTaskTimeout())) {
+        for (PartWait stuck : deadlockOf(wait, WaitExit.TASK_TIMEOUT)) {
+            if (stuck.exit == WaitExit.TASK_TIMEOUT || (needsOwnTimeout && !caller.hasTaskTimeout())) {
                 stuck.resumeTaskTimeouts();
             }
         }
@@ -230,7 +231,7 @@ final class PartWaits {
 
     /** Returns the waits that deadlock with {@code wait}, including that one. Ignores waits with a better exit than {@code best}. */
     @GuardedBy("this")
-    private List<PartWait> deadlockOf(PartWait wait, Exit best) {
+    private List<PartWait> deadlockOf(PartWait wait, WaitExit best) {
         if (wait.exit.compareTo(best) > 0) {
             return List.of();
         }
@@ -240,7 +241,7 @@ final class PartWaits {
 
     /** Searches backward, because usually no part is waiting for the new waiter yet. */
     @GuardedBy("this")
-    private List<PartWait> cycleOf(PartWait wait, Exit best) {
+    private List<PartWait> cycleOf(PartWait wait, WaitExit best) {
         Map<PartFork<?>, List<PartWait>> byWaiter = new HashMap<>(Map.of(wait.waiter, new ArrayList<>()));
         Deque<PartFork<?>> unvisited = new ArrayDeque<>(byWaiter.keySet());
         while (!unvisited.isEmpty()) {
@@ -265,7 +266,7 @@ final class PartWaits {
 
     /** Returns the waits of the parts that occupy the concurrency limit, or none if a slot is left. */
     @GuardedBy("this")
-    private List<PartWait> slotHolders(PartWait wait, Exit best) {
+    private List<PartWait> slotHolders(PartWait wait, WaitExit best) {
         if (!plan.limits().isLimited() || !wait.isBlocked()) {
             return List.of();
         }
