@@ -3,6 +3,7 @@ package dev.braid.scope;
 import static dev.braid.support.Simulation.inFewSchedules;
 import static dev.braid.support.Simulation.inManySchedules;
 import static dev.braid.support.Simulation.sleep;
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Parts that have waited for another part resume at the pace of their rate limits. */
@@ -158,10 +160,44 @@ class PartRatesTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"SLIDING_WINDOW, 36", "TOKEN_BUCKET, 44"})
+    void a_batch_of_waiting_parts_gets_the_full_throughput_of_its_rate(Quota quota, int lastStart) {
+        inFewSchedules(simulation -> {
+            FanOut paced = PLAIN.withRate(quota.newRate());
+
+            PLAIN.forEach(IntStream.range(0, 12).boxed().toList(),
+                    _ -> PLAIN.parts(page -> page.required("recs", paced, () -> page.required("user", () -> take(2)).get())));
+
+            assertThat(simulation.seconds()).isEqualTo(lastStart + 2);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_function_that_only_sometimes_waits_stays_within_the_quota(Quota quota) {
+        inFewSchedules(simulation -> {
+            var service = new Service(simulation);
+            FanOut paced = PLAIN.withRate(quota.newRate());
+            simulation.runConcurrently(() -> { // these parts have the same function as those below, but the login has no effect on them
+                afterStall(1, paced, _ -> service.call());
+                afterStall(6, paced, _ -> service.call());
+            });
+
+            afterStall(6, paced, login -> {
+                login.get();
+                service.call();
+            });
+            Simulation.awaitOthers();
+
+            assertThat(service.peak()).isEqualTo(3);
+        });
+    }
+
     @Test
     void a_wait_costs_no_token_of_an_hourly_quota() {
         inManySchedules(simulation -> {
-            afterStall(3, PLAIN.withRate(Rate.slidingWindow(3, ofSeconds(3600))), Parts.Required::get);
+            afterStall(3, PLAIN.withRate(Rate.slidingWindow(3, ofHours(1))), Parts.Required::get);
 
             assertThat(simulation.seconds()).isEqualTo(100);
         });

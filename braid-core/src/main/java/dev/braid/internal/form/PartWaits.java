@@ -261,7 +261,7 @@ final class PartWaits {
         for (int i = 0; i < cycle.size(); i++) {
             cycle.addAll(Objects.requireNonNullElse(byWaiter.remove(cycle.get(i).awaited), List.of()));
         }
-        return cycle;
+        return List.copyOf(cycle);
     }
 
     /** Returns the waits of the parts that occupy the concurrency limit, or none if a slot is left. */
