@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
  *
  * <p><b>Rate limits.</b> When a slow dependency recovers, the parts that waited for it resume at the pace of their {@link Rate}s. The first
- * time that a part reads another part, {@code get}, {@code or} and {@code outcome} may therefore also wait for the part's rates, for
- * example during a {@linkplain Rate#pause pause}. That wait costs no extra token, and counts only against deadlines. The part holds its
- * permits meanwhile. A rate that the part applies itself, in a nested call, is not checked again, so read other parts before that call.
+ * time that a part reads another part, {@code get}, {@code or} and {@code outcome} may therefore also wait for the part's rates.
+ * That wait costs no extra token, ignores {@linkplain Rate#pause pauses}, and counts only against deadlines. The part holds its permits
+ * meanwhile. A rate that the part applies itself, in a nested call, is not checked again, so read other parts before that call.
  *
  * <p>Braid cannot see when a part calls its service. The quota holds for all of a rate's attempts together if the parts read their
  * dependencies first, or if they all call the service at the same point, such as before their first read. If they do so at different

@@ -245,19 +245,32 @@ class PartRatesTest {
     }
 
     @Test
-    void resuming_parts_follow_a_pause_and_a_new_limit() {
+    void resuming_parts_follow_a_new_limit() {
         inManySchedules(simulation -> {
             Rate rate = Rate.of(1, ofSeconds(12));
             simulation.runConcurrently(() -> {
                 sleep(90);
-                rate.pause(ofSeconds(20));
-                sleep(15);
                 rate.resize(4);
             });
 
             afterStall(3, PLAIN.withRate(rate), login -> simulation.note(login.get()));
 
-            assertThat(simulation.notes()).containsExactly("done at 110", "done at 113", "done at 116");
+            assertThat(simulation.notes()).containsExactly("done at 100", "done at 103", "done at 106");
+        });
+    }
+
+    @Test
+    void a_part_whose_service_has_refused_it_reads_its_fallback_without_waiting_for_the_quota() {
+        inManySchedules(simulation -> {
+            Rate rate = Quota.SLIDING_WINDOW.newRate();
+
+            afterStall(1, PLAIN.withRate(rate), fallback -> {
+                rate.pause(ofHours(1));
+                rate.remaining(0, ofHours(1));
+                simulation.note(fallback.get());
+            });
+
+            assertThat(simulation.notes()).containsExactly("done at 100");
         });
     }
 

@@ -4,20 +4,24 @@ import dev.braid.FanOut
 import dev.braid.Parts
 
 /** The receiver of a [parts] block, which fetches the parts of one response concurrently. See [Parts] for details. */
-public class AnswerParts internal constructor(private val parts: Parts) {
+public class AnswerParts internal constructor(@PublishedApi internal val parts: Parts) {
+
+    // These functions are inline because a rate limit tells parts apart by the class of their function.
 
     /** Starts a required part. If it fails, the whole call fails. */
-    public fun <R> required(name: String, call: () -> R): Parts.Required<R> = parts.required<R, Exception>(name, call)
+    public inline fun <R> required(name: String, crossinline call: () -> R): Parts.Required<R> =
+        parts.required<R, Exception>(name) { call() }
 
     /** Starts a required part, whose [policy] overrides or adds to that of the whole call. */
-    public fun <R> required(name: String, policy: FanOut, call: () -> R): Parts.Required<R> =
-        parts.required<R, Exception>(name, policy, call)
+    public inline fun <R> required(name: String, policy: FanOut, crossinline call: () -> R): Parts.Required<R> =
+        parts.required<R, Exception>(name, policy) { call() }
 
     /** Starts an optional part, which is allowed to fail or time out. */
-    public fun <R> optional(name: String, call: () -> R): Parts.Optional<R> = parts.optional(name, call)
+    public inline fun <R> optional(name: String, crossinline call: () -> R): Parts.Optional<R> = parts.optional(name) { call() }
 
     /** Starts an optional part, whose [policy] overrides or adds to that of the whole call. */
-    public fun <R> optional(name: String, policy: FanOut, call: () -> R): Parts.Optional<R> = parts.optional(name, policy, call)
+    public inline fun <R> optional(name: String, policy: FanOut, crossinline call: () -> R): Parts.Optional<R> =
+        parts.optional(name, policy) { call() }
 
     /** Waits for all optional parts, and returns the names of the parts that failed or timed out. */
     public fun missing(): List<String> = parts.missing()

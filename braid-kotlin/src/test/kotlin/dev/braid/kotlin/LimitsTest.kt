@@ -104,6 +104,19 @@ class LimitsTest {
         assertThat(call(rate) { VirtualTime.elapsed() }).isEqualTo(ofSeconds(30))
     }
 
+    @VirtualTimeTest
+    fun waiting_parts_get_the_full_throughput_of_a_rate_that_an_independent_part_has_used() {
+        val paced = FanOut.unlimited().withRate(slidingWindowRateOf(3, 12.seconds))
+        parts(paced) { required("independent") {}.get() }
+        Context.sleep(ofSeconds(12))
+
+        (1..12).forEach(FanOut.unlimited()) {
+            parts(FanOut.unlimited()) { required("dependent", paced) { required("user") { Context.sleep(ofSeconds(2)) }.get() }.get() }
+        }
+
+        assertThat(VirtualTime.elapsed()).isEqualTo(ofSeconds(12 + 36 + 2))
+    }
+
     @Test
     fun a_retry_repeats_a_block_on_the_calling_thread() {
         val threads = mutableListOf<Thread>()

@@ -6,7 +6,6 @@ import dev.braid.internal.run.CurrentTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +50,7 @@ final class RateClaim {
 
     // The attempt's charged claims on the limiter's copies, which are settled with this claim. Guarded by the limiter's lock.
     private @Nullable RateClaim lastCopy;
-    private @Nullable List<RateClaim> readCopies;
+    private List<RateClaim> readCopies = List.of();
 
     RateClaim(RateLimiter limiter, long cost, Host host) {
         this(limiter, limiter, cost, host);
@@ -111,7 +110,6 @@ final class RateClaim {
     void markRejected() {
         synchronized (limiter) {
             rejected = true;
-            forEachCopy(RateClaim::markRejected);
         }
     }
 
@@ -190,7 +188,10 @@ final class RateClaim {
                 limiter.refund(host, charge, cost - actual, unsettled);
             }
             cost = actual;
-            forEachCopy(copy -> copy.settle(actual));
+            if (lastCopy != null) {
+                lastCopy.settle(actual);
+            }
+            readCopies.forEach(copy -> copy.settle(actual));
             markSettled();
         }
     }
@@ -250,7 +251,7 @@ final class RateClaim {
         synchronized (limiter) {
             lastCopy = last;
             if (afterRead != null) {
-                readCopies = Objects.requireNonNullElseGet(readCopies, ArrayList::new);
+                readCopies = readCopies.isEmpty() ? new ArrayList<>() : readCopies;
                 readCopies.add(afterRead);
             }
         }
@@ -272,15 +273,6 @@ final class RateClaim {
             if (charge != null && outstanding > 0) {
                 limiter.refund(host, charge, outstanding, 0);
             }
-        }
-    }
-
-    private void forEachCopy(Consumer<RateClaim> action) {
-        if (lastCopy != null) {
-            action.accept(lastCopy);
-        }
-        if (readCopies != null) {
-            readCopies.forEach(action);
         }
     }
 

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 
 /**
  * The copies of a rate limit that parts pass when they resume; see {@link PartTokens}. Guarded by the lock of the original limiter. A
- * thread that needs several locks takes those of all originals before that of any copy.
+ * thread that needs several locks locks all originals before any copy.
+ *
+ * <p>Pauses and reported quotas apply only to the original. A part that has paused its rate would otherwise wait out that pause when it
+ * reads a fallback.
  */
 final class RateCopies {
 
@@ -45,15 +48,19 @@ final class RateCopies {
     /** Earlier attempts need not be counted: while their tokens are outstanding, the original leaves only the rest to later ones. */
     RateCopies(RateLimiter original) {
         this.original = original;
-        this.last = original.unusedCopy();
+        this.last = newCopy();
     }
 
     /** Returns the copy for the attempts that have just read their {@code read}th part, counting from 1. */
     RateLimiter afterRead(int read) {
         while (byRead.size() < read) {
-            byRead.add(original.unusedCopy());
+            byRead.add(newCopy());
         }
         return byRead.get(read - 1);
+    }
+
+    private RateLimiter newCopy() {
+        return new RateLimiter(original.algorithm().unusedCopy());
     }
 
     ReadCount readCountOf(Class<?> function) {

@@ -106,9 +106,6 @@ public final class RateLimiter {
         long now = now(clock);
         if (nanos > pauseNanosLeft(now)) {
             pause = new RatePause(now + nanos, algorithm);
-            if (copies != null) {
-                copies.forEach(copy -> copy.pause(clock, nanos));
-            }
             serve();
         }
     }
@@ -192,15 +189,6 @@ public final class RateLimiter {
             copies = new RateCopies(this);
         }
         return copies;
-    }
-
-    /** Returns a limiter with the same limit and pause, and with all of its tokens. */
-    synchronized RateLimiter unusedCopy() {
-        var copy = new RateLimiter(algorithm.unusedCopy());
-        if (host != null) {
-            copy.pause(host, pauseNanosLeft(host.nanoTime()));
-        }
-        return copy;
     }
 
     // Starting an attempt
