@@ -226,6 +226,9 @@ class BadPolicyInputTest {
         if (type == int.class) {
             return 1;
         }
+        if (type == long.class) {
+            return 1L;
+        }
         if (type == double.class) {
             return 1.0;
         }
