@@ -179,6 +179,32 @@ class LateCommandsTest {
     }
 
     @Test
+    void an_executor_with_a_limit_catches_up_after_a_stall_although_a_batch_keeps_its_pool_busy() {
+        Simulation.withSchedule(0, simulation -> {
+            Permits permits = Permits.of(10);
+            Runnable query = () -> simulation.sleepUninterruptibly(simulation.seconds() == 10 ? 30 : 1);
+            simulation.runConcurrently(() -> FanOut.limit(12).withPermits(permits)
+                    .forEach(Stream.generate(() -> query).takeWhile(_ -> simulation.seconds() < 200), Runnable::run));
+            var inTimeAtTheEnd = new AtomicInteger();
+            try (ExecutorService executor = FanOut.limit(16).withTimeout(ofSeconds(10)).withPermits(permits).executor()) {
+                for (int second = 0; second < 200; second++) {
+                    int weight = second < 150 ? 0 : 1;
+                    for (int i = 0; i < 2; i++) {
+                        executor.execute(() -> {
+                            inTimeAtTheEnd.addAndGet(Context.current().isCancelled() ? 0 : weight);
+                            query.run();
+                        });
+                    }
+                    sleep(1);
+                }
+                Simulation.awaitOthers();
+            }
+
+            assertThat(inTimeAtTheEnd).hasValue(100);
+        });
+    }
+
+    @Test
     void P4_a_late_command_does_not_wait_for_the_permit_of_its_own_submitter() {
         Simulation.inFewSchedules(simulation -> {
             Permits permits = Permits.of(1);

@@ -13,23 +13,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permits of a command that was cancelled before it started. Without them, a whole backlog would run at once when its deadline passes.
  * Such a command takes no token, because tokens are not returned, and would be missing for the commands that still have time.
- * For the same reason, it waits behind those commands for its permits.
+ * For the same reason, it waits behind those commands for its permits, unless they need its slot. If it then gave way to a pool's other
+ * users, the commands behind it would become late too, and the executor would never catch up.
  */
 final class LatePermits implements AutoCloseable {
     private final CancellableContextNode context;
     private final JointAcquisition acquisition;
-    private boolean hasStarted;
+    private boolean isCountedAsLate;
 
-    private record LateCommand() implements Requester {
+    private record LateCommand(boolean isLate) implements Requester {
 
         @Override
         public Object policy() {
             return LatePermits.class;
-        }
-
-        @Override
-        public boolean isLate() {
-            return true;
         }
     }
 
@@ -57,9 +53,12 @@ final class LatePermits implements AutoCloseable {
                 permits.forEach(request -> request.requireNoneHeld(submitter));
             }
             late = new LatePermits(permits, command);
-            late.acquisition.acquire(new LateCommand());
-            late.acquisition.countAsLate(1);
-            late.hasStarted = true;
+            var requester = new LateCommand(!command.blocksOtherTasks());
+            late.acquisition.acquire(requester);
+            if (requester.isLate()) {
+                late.acquisition.countAsLate(1);
+                late.isCountedAsLate = true;
+            }
             return late;
         } catch (Throwable unavailable) {
             if (late != null) {
@@ -77,7 +76,7 @@ final class LatePermits implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (hasStarted) {
+            if (isCountedAsLate) {
                 acquisition.countAsLate(-1);
             }
             context.cancel(); // an adaptive pool must not learn from a command that only had to give up

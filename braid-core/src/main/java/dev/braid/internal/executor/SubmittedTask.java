@@ -73,6 +73,12 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         parent = entered.parentContext();
     }
 
+    /** Returns whether other tasks are waiting for a slot, which this one occupies. */
+    final boolean blocksOtherTasks() {
+        boolean hasSlots = policy.policy.limits().isLimited() || policy.policy.elements().limitPerKey() != null;
+        return hasSlots && run != null && run.waiting() > 0;
+    }
+
     /** Starts the timer for the task's deadline, if any. This may propagate a pending cancellation, so the caller must not hold a lock. */
     final void watchDeadline() {
         if (deadline != ContextNode.NO_DEADLINE) {
