@@ -48,19 +48,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because parts may have side
  * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
  *
- * <p><b>Rate limits.</b> When a slow dependency recovers, the parts that waited for it resume at the pace of their {@link Rate}s. The first
- * time that a part reads another part, {@code get}, {@code or} and {@code outcome} may therefore also wait for the part's rates.
- * That wait costs no extra token, ignores {@linkplain Rate#pause pauses}, and counts only against deadlines. The part holds its permits
- * meanwhile. A rate that the part applies itself, in a nested call, is not checked again, so read other parts before that call.
+ * <p><b>Rate limits.</b> When a slow dependency recovers, the parts that waited for it resume at the pace of their {@link Rate}s. In a part
+ * with a rate, {@code get}, {@code or} and {@code outcome} may therefore also wait for that rate. That wait costs no extra token, and
+ * counts only against deadlines. It ignores {@linkplain Rate#pause pauses} and {@linkplain Rate#remaining reported quotas}, which apply
+ * when an attempt starts. The part holds its permits meanwhile.
  *
- * <p>Braid cannot see when a part calls its service. The quota holds for all of a rate's attempts together if the parts read their
- * dependencies first, or if they all call the service at the same point, such as before their first read. If they do so at different
- * points, each of these groups stays within the quota, but their sum can briefly exceed it. A part that reads another only after its call
- * is paced needlessly, so combine such results in the block.
- *
- * <p>A rate remembers which functions always read other parts, and gives those its full throughput. The first attempts that skip such a
- * read can exceed the quota. From then on, the function must leave a token unused while it waits, which lowers the throughput if the rate
- * is fully used. To avoid both, use a separate lambda for the case that needs no other part.
+ * <p>Braid cannot see when a part calls its service, so <b>read other parts first,</b> and combine results in the block. Parts that call a
+ * service before and after their reads can together exceed its quota for a moment. So can parts whose function waits for another part in
+ * some attempts but skips that read in others. For a strict quota, apply the rate after the reads, in a nested call.
  *
  * <p><b>Permits.</b> If one part waits for another and none of the call's {@link Permits} are free, the waiting part lends its permits to
  * the other, so the two cannot deadlock. Permits that only the part's own policy has are released during the wait, or merely lent if the

@@ -175,22 +175,58 @@ class PartRatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_function_that_only_sometimes_waits_stays_within_the_quota(Quota quota) {
+    void pages_whose_login_stalls_share_the_quota_with_pages_whose_login_is_instant(Quota quota) {
         inFewSchedules(simulation -> {
             var service = new Service(simulation);
             FanOut paced = PLAIN.withRate(quota.newRate());
-            simulation.runConcurrently(() -> { // these parts have the same function as those below, but the login has no effect on them
-                afterStall(1, paced, _ -> service.call());
-                afterStall(6, paced, _ -> service.call());
+
+            PLAIN.forEach(IntStream.range(0, 30).boxed().toList(), i -> {
+                sleep(5 * i);
+                PLAIN.parts(page -> {
+                    var login = page.required("login", () -> take(i < 10 ? 100 - 5 * i : 0));
+                    return page.required("call", paced, () -> login.get() + service.call());
+                });
             });
 
-            afterStall(6, paced, login -> {
-                login.get();
-                service.call();
-            });
-            Simulation.awaitOthers();
-
+            assertThat(service.arrivals).hasSize(30);
             assertThat(service.peak()).isEqualTo(3);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void one_attempt_that_skips_its_wait_does_not_slow_down_the_later_ones(Quota quota) {
+        inFewSchedules(simulation -> {
+            FanOut paced = PLAIN.withRate(quota.newRate());
+            TaskConsumer<Integer, Exception> page = i -> PLAIN.parts(parts ->
+                    parts.required("recs", paced, () -> i < 0 ? "cached" : parts.required("user", () -> take(2)).get()));
+            page.accept(-1);
+            page.accept(0);
+            sleep(98);
+            long start = simulation.seconds();
+
+            PLAIN.forEach(IntStream.range(0, 12).boxed().toList(), page);
+
+            assertThat(simulation.seconds() - start).isEqualTo(quota == Quota.SLIDING_WINDOW ? 38 : 46);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void parts_that_never_have_to_wait_for_another_are_not_paced_when_they_read_it(Quota quota) {
+        inFewSchedules(simulation -> {
+            FanOut paced = PLAIN.withRate(quota.newRate());
+
+            PLAIN.parts(page -> {
+                var user = page.required("user", () -> "Ada");
+                for (int i = 0; i < 12; i++) {
+                    int answerAt = i == 0 ? 2 : 100;
+                    page.required("call " + i, paced, () -> take(Math.max(1, answerAt - (int) simulation.seconds())) + user.get());
+                }
+                return "";
+            });
+
+            assertThat(simulation.seconds()).isEqualTo(100);
         });
     }
 

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  * <p>One more copy makes the parts share the quota with all other attempts. It counts every attempt of the rate at its <em>last</em> such
  * moment, which is the start unless the attempt reads a part. A part that has to wait again gets its tokens of that copy refunded.
  *
- * <p>An attempt does not pass that copy while its function is {@linkplain ReadCount known} to read further parts. If it did, a token would
- * stay unused for the length of each wait, and a dependency of half the period would cost a third of the throughput.
+ * <p>An attempt does not pass that copy while its function is {@linkplain ReadCount expected} to wait again. If it did, a token would stay
+ * unused for the length of each wait, and a dependency of half the period would cost a third of the throughput.
  *
  * <p>A single limiter cannot do all this. New tokens after a wait charge parts twice: at 90% of a quota and with a dependency of 700 ms,
  * 16 to 30% of the calls missed a two-second deadline. A refund before the wait lifts the limit for parts that call their service first.
@@ -42,6 +42,10 @@ public final class PartTokens extends ContextNode {
     /** The parts that the attempt has read. Reading one of them again changes nothing. */
     @GuardedBy("lock")
     private final Set<Object> read = new HashSet<>();
+
+    /** The number of the latest read that had to wait, counting from 1. */
+    @GuardedBy("lock")
+    private int lastWait;
 
     /** Overload control learns the outcome of these acquisitions when the attempt finishes. */
     @GuardedBy("lock")
@@ -73,7 +77,7 @@ public final class PartTokens extends ContextNode {
         }
     }
 
-    boolean isKnownToRead() {
+    boolean isExpectedToWait() {
         return readCount.exceeds(0);
     }
 
@@ -93,6 +97,7 @@ public final class PartTokens extends ContextNode {
     public void onWaiting(Object part) {
         synchronized (lock) {
             if (!read.contains(part) && !isCompleted()) {
+                lastWait = read.size() + 1;
                 for (RateClaim claim : claims) {
                     claim.refundLastCopy();
                 }
@@ -110,7 +115,6 @@ public final class PartTokens extends ContextNode {
             return;
         }
         try {
-            readCount.onRead(reads);
             if (claims[0].lastCopy() == null) { // otherwise, the attempt has not waited since it was counted
                 acquire(part, reads);
             } else {
@@ -136,6 +140,7 @@ public final class PartTokens extends ContextNode {
                 }
                 if (!isAcquiring) {
                     isAcquiring = true;
+                    readCount.onWaited(lastWait);
                     return read.size() + 1;
                 }
                 followers.add(waiter);
@@ -183,7 +188,7 @@ public final class PartTokens extends ContextNode {
 
     void onSucceeded() {
         synchronized (lock) {
-            readCount.onSucceeded(read.size());
+            readCount.onSucceeded(lastWait);
         }
         finish(RateAcquisition::onSucceeded);
     }

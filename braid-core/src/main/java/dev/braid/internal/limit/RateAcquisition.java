@@ -213,9 +213,9 @@ public final class RateAcquisition implements AttemptTokens {
         }
     }
 
-    /** Runs before each check, because a rate can get its copies, or a part become known to read others, while the attempt is queued. */
+    /** Runs before each check, because a rate can get its copies, or a part be expected to wait, while the attempt is queued. */
     private void updateClaimsOnCopies() {
-        boolean mayBeLast = part == null || !part.isKnownToRead();
+        boolean mayBeLast = part == null || !part.isExpectedToWait();
         for (int i = 0; i < claims.length; i++) {
             RateCopies copies = mayBeLast ? claims[i].limiter.copies() : null;
             RateClaim known = onCopies == null ? null : onCopies[i];

@@ -25,23 +25,23 @@ final class RateCopies {
 
     private final Map<Class<?>, ReadCount> readCounts = new WeakHashMap<>();
 
-    /** How many other parts the attempts of one function read. Thread-safe. */
+    /** How many parts the attempts of one function have read by the end of their last wait. Thread-safe. */
     static final class ReadCount {
 
         private int most;
-        private int fewestOfSuccess = Integer.MAX_VALUE;
+        private int ofLatestSuccess = Integer.MAX_VALUE;
 
-        synchronized void onRead(int reads) {
+        synchronized void onWaited(int reads) {
             most = Math.max(most, reads);
         }
 
         synchronized void onSucceeded(int reads) {
-            fewestOfSuccess = Math.min(fewestOfSuccess, reads);
+            ofLatestSuccess = reads;
         }
 
-        /** Returns whether some attempt has read more than {@code reads} parts, and none has succeeded without doing so. */
+        /** Returns whether an attempt has waited after {@code reads} reads, and so has the latest one that succeeded, if any. */
         synchronized boolean exceeds(int reads) {
-            return Math.min(most, fewestOfSuccess) > reads;
+            return Math.min(most, ofLatestSuccess) > reads;
         }
     }
 
