@@ -3,7 +3,6 @@ package dev.braid.internal.limit;
 import dev.braid.TaskCallable;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.Exceptions;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RateContext extends ContextNode {
 
-    /** The innermost {@linkplain #callBlock block} that runs without entering its context. */
-    private static final ScopedValue<Block> BLOCK = ScopedValue.newInstance();
+    /**
+     * The innermost {@linkplain #callBlock block} that runs without entering its context. Binding a scoped value instead would keep the
+     * block from forking in an enclosing {@code StructuredTaskScope}.
+     */
+    private static final ThreadLocal<@Nullable Block> BLOCK = new ThreadLocal<>();
 
     private record Block(RateContext context, @Nullable Block outer) {}
 
@@ -37,10 +39,12 @@ public final class RateContext extends ContextNode {
         if (hasEstimate) {
             return this.<R, X>call(block);
         }
+        Block outer = BLOCK.get();
+        BLOCK.set(new Block(this, outer));
         try {
-            return ScopedValue.where(BLOCK, new Block(this, innermostBlock())).<R, Exception>call(block::call);
-        } catch (Exception e) {
-            throw Exceptions.<X>sneakyThrow(e);
+            return block.call();
+        } finally {
+            BLOCK.set(outer);
         }
     }
 
@@ -64,7 +68,7 @@ public final class RateContext extends ContextNode {
     /** {@linkplain RateClaim#report Reports} for the innermost attempt that {@code limiter} has charged. Returns false if there is none. */
     public static boolean tryReport(RateLimiter limiter, long tokens, long nanos) {
         RateClaim claim = enclosingClaim(limiter, _ -> true);
-        for (Block block = innermostBlock(); block != null; block = block.outer) {
+        for (Block block = BLOCK.get(); block != null; block = block.outer) {
             RateClaim ofBlock = block.context.claimAt(limiter);
             claim = ofBlock != null && (claim == null || ofBlock.startedAfter(claim)) ? ofBlock : claim;
         }
@@ -72,10 +76,6 @@ public final class RateContext extends ContextNode {
             claim.report(Math.min(tokens, Cost.MAX), nanos);
         }
         return claim != null;
-    }
-
-    private static @Nullable Block innermostBlock() {
-        return BLOCK.isBound() ? BLOCK.get() : null;
     }
 
     private static @Nullable RateClaim estimatedClaim(RateLimiter limiter) {

@@ -309,8 +309,10 @@ public final class RateLimiter {
     }
 
     synchronized String describeWait(QueueEntry entry) {
-        String paused = pauseNanosLeft(entry.host().nanoTime()) > 0 ? "paused, " : "";
-        return "waiting for " + this + " (" + paused + entry.countedIn(waiting.size()) + " waiting)";
+        long now = entry.host().nanoTime();
+        String paused = pauseNanosLeft(now) > 0 ? "paused, " : "";
+        String usedUp = reported.nanosUntil(now, entry.cost) > 0 ? "the service's quota is used up, " : "";
+        return "waiting for " + this + " (" + paused + usedUp + entry.countedIn(waiting.size()) + " waiting)";
     }
 
     /** Grants a reservation to each waiting thread whose tokens are available, and sets the timer for the next waiter. */

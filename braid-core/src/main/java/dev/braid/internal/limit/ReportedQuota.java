@@ -72,7 +72,7 @@ final class ReportedQuota {
 
     /** Returns the time until {@code tokens} may be taken. */
     long nanosUntil(long now, long tokens) {
-        return applies && tokens > ceiling - taken ? Math.max(0, resetAt - now) : 0;
+        return applies && tokens > Math.max(0, ceiling - taken) ? Math.max(0, resetAt - now) : 0;
     }
 
     /** Drops the report, because the limiter has switched to a different clock. */
