@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.braid.CancellableContext;
-import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.Rate;
 import dev.braid.fixtures.jvm.ChildJvm;
@@ -20,7 +19,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -131,10 +130,13 @@ class QuotaBatchTest {
             assertThat(program.inputReader().lines().anyMatch("stopping"::equals)).isTrue();
             window.release().countDown();
 
+            assertThat(program.inputReader().readAllAsString()).contains("run again to continue").doesNotContain("Exception");
             assertThat(program.waitFor()).isEqualTo(143);
             assertSaved(List.copyOf(served));
         }
-        assertThat(start().waitFor()).isZero();
+        Process last = start();
+        assertThat(last.inputReader().readAllAsString()).doesNotContain("stopped", "Exception");
+        assertThat(last.waitFor()).isZero();
 
         assertThat(served).containsExactlyInAnyOrderElementsOf(paths);
         assertSaved(paths);
@@ -251,7 +253,7 @@ class QuotaBatchTest {
 
         void stop() {
             life.cancel();
-            assertThatThrownBy(program::get).hasRootCauseInstanceOf(CancelledException.class);
+            assertThatCode(program::get).doesNotThrowAnyException();
         }
     }
 
@@ -288,7 +290,8 @@ class QuotaBatchTest {
             assertThat(files).hasSameSizeAs(paths);
         }
         assertThat(paths).allSatisfy(path ->
-                assertThat(directory.resolve("results").resolve(URLEncoder.encode(url(path), UTF_8))).hasContent(path));
+                assertThat(directory.resolve("results").resolve(UUID.nameUUIDFromBytes(url(path).getBytes(UTF_8)).toString()))
+                        .hasContent(path));
     }
 
     private void respond(HttpExchange exchange) throws IOException, InterruptedException {
