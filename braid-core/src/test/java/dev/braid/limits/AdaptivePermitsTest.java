@@ -2,6 +2,7 @@ package dev.braid.limits;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,11 +10,15 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Permits;
+import dev.braid.Retry;
 import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests adaptive permits in runs and direct calls. {@code AdaptiveLimitTest} covers the sizing algorithm. */
 class AdaptivePermitsTest {
@@ -46,6 +51,32 @@ class AdaptivePermitsTest {
             calls.forEach(IntStream.range(0, 3_000).boxed(), this::request);
             assertThat(permits.total()).isBetween(15, 40);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void a_service_that_rejects_surplus_calls_gets_few_of_them(int weight) {
+        var rejections = new AtomicInteger();
+        FanOut retried = FanOut.limit(MAX_PERMITS)
+                .withPermits(permits.weighing(weight))
+                .withRetry(Retry.times(4).backoff(ofMillis(100), 2).onResult(Boolean.FALSE::equals));
+
+        Simulation.withSchedule(1, simulation -> {
+            retried.map(nCopies(3_000, "request"), _ -> workers.tryCall(
+                    () -> {
+                        Context.sleep(ofMillis(100));
+                        return true;
+                    },
+                    () -> {
+                        rejections.incrementAndGet();
+                        Context.sleep(ofMillis(2));
+                        return false;
+                    }));
+
+            assertThat(simulation.seconds()).as("elapsed seconds (15 at the service's full capacity)").isLessThan(18);
+        });
+
+        assertThat(rejections).hasValueBetween(1, 150);
     }
 
     @Test
@@ -114,7 +145,7 @@ class AdaptivePermitsTest {
 
     @Test
     void direct_calls_also_adjust_the_number_of_permits() throws InterruptedException {
-        for (int i = 0; i < 16; i++) {
+        for (int i = 0; i < 8; i++) {
             permits.run(() -> {});
         }
         assertThat(permits.total()).isEqualTo(2);

@@ -1,12 +1,19 @@
 package dev.braid.internal.limit;
 
 /**
- * Estimates how much concurrency a service can handle, based on the latencies of the attempts that hold permits. Guarded by its pool.
+ * Estimates how much concurrency a service can handle, based on the attempts that hold permits. Guarded by its pool.
  *
- * <p>While a service has spare capacity, its latency does not depend on the number of concurrent attempts. Beyond that point, attempts
- * queue and latency grows. The ratio of the <em>baseline</em> latency, without queueing, to the current latency therefore estimates the
- * fraction of attempts that the service is actually processing. TCP Vegas uses this ratio to size its window (Brakmo and Peterson, 1995),
- * and Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a> and Envoy's <a
+ * <p>The limit grows while latency holds steady, and shrinks when attempts queue at the service or time out. Any other failure removes its
+ * permits at once. Successes earn permits back: quickly up to the recent average, and then slowly unless failures have stopped.
+ * After a few dozen failures, the pool briefly runs a fifth smaller. Failures that persist at that size are unrelated to load, so successes
+ * make up for that share of them.
+ *
+ * <p>{@link FailureCeiling} handles the failures, and this class the latencies.
+ *
+ * <p><b>Gradient.</b> While a service has spare capacity, its latency does not depend on the number of concurrent attempts. Beyond that
+ * point, attempts queue and latency grows. The ratio of the <em>baseline</em> latency, without queueing, to the current latency therefore
+ * estimates the fraction of attempts that the service is actually processing. TCP Vegas uses this ratio to size its window (Brakmo and
+ * Peterson, 1995), and Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a> and Envoy's <a
  * href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">gradient controller</a>
  * use it to set their limits. The formula is Envoy's:
  *
@@ -16,6 +23,7 @@ package dev.braid.internal.limit;
  *
  * <p><b>Rounds.</b> The limit is updated after each round. A round has about as many attempts as the limit allows at once, but at least
  * {@value #MIN_SAMPLES}. Attempts that were already running when the round started are ignored, because they ran under the previous limit.
+ * Until a round shows queueing, the limit is in <em>slow start</em>, and also grows with each success that is as fast as the baseline.
  *
  * <p><b>Noise.</b> Latencies are averaged on a logarithmic scale, so that a few slow attempts do not dominate. The difference between two
  * averages counts only to the extent that it exceeds their standard errors. A fixed tolerance is not enough. If tasks have similar
@@ -24,7 +32,8 @@ package dev.braid.internal.limit;
  *
  * <p><b>Probing.</b> A service's baseline can change. A probe therefore remeasures the baseline by running one round at half the limit, so
  * that the queue drains. A probe runs every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. In the latter case, the
- * probe distinguishes a service that has merely become slower from a service that can handle less concurrency.
+ * probe distinguishes a service that has merely become slower from a service that can handle less concurrency. Another probe follows
+ * {@value #ROUNDS_TO_SETTLE} rounds after slow start, whose baseline rests on few attempts.
  *
  * <p>A <b>{@linkplain CollapseDetector collapse}</b> lowers the limit to half the number of permits in use. If the next successes are as
  * fast as before, the cause was an outage rather than overload, and the earlier limit is restored.
@@ -34,7 +43,7 @@ final class AdaptiveLimit {
     /** A sentinel latency for a cancelled attempt, which provides no information about the service. */
     static final long CANCELLED = -1;
 
-    /** A sentinel latency for a failed attempt. */
+    /** A sentinel latency for an attempt that failed without taking unusually long, or whose result a retry rule rejected. */
     static final long FAILED = -2;
 
     /** A sentinel latency for an attempt that failed after an unusually long time, as with a task timeout. */
@@ -44,7 +53,12 @@ final class AdaptiveLimit {
     static final long MISSED_DEADLINE = -4;
 
     private static final int MIN_SAMPLES = 16;
+
+    /** The first round is shorter, because the pool stays at its minimum until the baseline is known. */
+    private static final int FIRST_SAMPLES = 8;
+
     private static final int ROUNDS_TO_PROBE = 50;
+    private static final int ROUNDS_TO_SETTLE = 8;
     private static final int ROUNDS_TO_RELAPSE = 3;
 
     /** Latencies within this tolerance are considered equal. */
@@ -60,9 +74,16 @@ final class AdaptiveLimit {
      */
     private static final double STANDARD_ERRORS = 1.3;
 
+    /** The permits that a fast success adds in slow start. With 1, the queue at a service can reach the timeout before it is noticed. */
+    private static final double SLOW_START_STEP = 0.625;
+
+    /** A success is fast unless it exceeds the baseline by {@link #TOLERANCE} and this many of the baseline's standard errors. */
+    private static final double FAST_ERRORS = 2.25;
+
     private final int minLimit;
     private final int maxLimit;
     private final CollapseDetector collapse = new CollapseDetector();
+    private final FailureCeiling ceiling;
 
     private double limit;
 
@@ -72,7 +93,7 @@ final class AdaptiveLimit {
     /** The number of rounds since the last collapse, counting only rounds that included a success. */
     private long roundsSinceCollapse = ROUNDS_TO_RELAPSE;
 
-    /** Whether the limit is in slow start, during which it doubles each round until queueing or a failure is observed. */
+    /** Whether the limit is in slow start, which lasts until queueing or a timeout is observed. */
     private boolean starting = true;
 
     // The logarithm of the baseline latency, and the square of its standard error. Unknown until the first round is complete.
@@ -87,6 +108,7 @@ final class AdaptiveLimit {
 
     // The current round.
     private int toSkip;
+    private int permitsAtStart;
     private long weights;
     private int successes;
     private int failures;
@@ -97,8 +119,10 @@ final class AdaptiveLimit {
     AdaptiveLimit(int minLimit, int maxLimit) {
         this.minLimit = minLimit;
         this.maxLimit = maxLimit;
+        this.ceiling = new FailureCeiling(minLimit, maxLimit);
         this.limit = minLimit;
         this.limitAtProbe = minLimit;
+        this.permitsAtStart = minLimit;
     }
 
     int maxLimit() {
@@ -107,7 +131,7 @@ final class AdaptiveLimit {
 
     /** Returns the current pool size. */
     int permits() {
-        return (int) Math.max(minLimit, probing ? limit / 2 : limit);
+        return (int) Math.max(minLimit, ceiling.cap(limit) / (probing ? 2 : 1));
     }
 
     boolean isSlow(long nanos) {
@@ -122,7 +146,18 @@ final class AdaptiveLimit {
      * @param waiting the number of waiting requests
      */
     void record(long latency, int weight, int held, int waiting) {
-        if (latency != FAILED && collapse.record(latency, weight, held)) {
+        if (latency == FAILED) {
+            ceiling.onFailure(weight, held, limit);
+            return;
+        }
+        boolean saturated = waiting > 0 || held >= permits();
+        if (latency >= 0) {
+            ceiling.onSuccess(weight, held, limit);
+            if (starting && saturated && !probing && ceiling.isAbove(limit) && isFast(latency)) {
+                limit = Math.min(maxLimit, limit + SLOW_START_STEP * weight);
+            }
+        }
+        if (collapse.record(latency, weight, held)) {
             onCollapse(held);
             return;
         }
@@ -145,11 +180,19 @@ final class AdaptiveLimit {
             undoCollapse();
         }
         weights += weight;
-        exhausted |= waiting > 0 || held >= permits();
-        if (successes + failures >= MIN_SAMPLES && weights >= permits()) {
+        exhausted |= saturated;
+        if (successes + failures >= (hasBaseline() ? MIN_SAMPLES : FIRST_SAMPLES) && weights >= Math.min(permitsAtStart, permits())) {
             endRound();
             toSkip = held - weight;
         }
+    }
+
+    private boolean isFast(long nanos) {
+        return hasBaseline() && Math.log((double) nanos) <= baseline + TOLERANCE + FAST_ERRORS * Math.sqrt(baselineVariance);
+    }
+
+    private boolean hasBaseline() {
+        return baseline < Double.POSITIVE_INFINITY;
     }
 
     private void onCollapse(int held) {
@@ -179,8 +222,9 @@ final class AdaptiveLimit {
             limitBeforeCollapse = 0;
             roundsSinceCollapse++;
         }
-        if (probing || latency < baseline - noise) {
-            baseline = latency;
+        double measured = probing || !hasBaseline() ? latency : latency + possibleUnderestimate(variance);
+        if (probing || measured < baseline) {
+            baseline = measured;
             baselineVariance = variance;
         }
         if (probing) {
@@ -197,7 +241,17 @@ final class AdaptiveLimit {
         startRound();
     }
 
+    /**
+     * Returns by how much the round's average may be too low. Besides chance, there is a bias while the pool grows, because the short ones
+     * among the added attempts finish first. A baseline that is too low would hold the limit down until the next probe.
+     */
+    private double possibleUnderestimate(double variance) {
+        double added = Math.max(0, 1 - (double) permitsAtStart / permits());
+        return 1.5 * Math.sqrt(variance) + 0.7 * added * Math.sqrt(variance * successes);
+    }
+
     private void startRound() {
+        permitsAtStart = permits();
         weights = 0;
         successes = 0;
         failures = 0;
@@ -207,12 +261,15 @@ final class AdaptiveLimit {
     }
 
     /**
-     * Updates the limit, given the fraction of attempts that are not queued at the service. Failures reduce the gradient; if all attempts
-     * failed, the gradient is halved.
+     * Updates the limit, given the fraction of attempts that are not queued at the service. Slow failures reduce the gradient; if all
+     * attempts failed, the gradient is halved.
      */
     private void adapt(double share) {
         double gradient = Math.max(0.5, share * (1 - 0.5 * failures / (successes + failures)));
-        starting &= gradient == 1;
-        limit = Math.clamp(gradient * limit + (starting ? limit : Math.sqrt(limit)), minLimit, maxLimit);
+        if (starting && gradient < 1) {
+            starting = false;
+            roundsSinceProbe = Math.max(roundsSinceProbe, ROUNDS_TO_PROBE - ROUNDS_TO_SETTLE);
+        }
+        limit = Math.clamp(gradient * limit + Math.sqrt(limit), minLimit, maxLimit);
     }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an adaptive limit tracks a service's capacity, whether latencies are constant, variable or mostly short. */
 class AdaptiveLimitTest {
@@ -101,8 +102,57 @@ class AdaptiveLimitTest {
     }
 
     @Test
-    void the_limit_does_not_change_until_16_attempts_are_recorded() {
-        for (int i = 0; i < 15; i++) {
+    void a_failure_removes_its_permits_at_once() {
+        new SimulatedService(limit, 100, random -> 1).run(30);
+        int before = limit.permits();
+
+        limit.record(AdaptiveLimit.FAILED, 5, before, 1);
+
+        assertThat(limit.permits()).isEqualTo(before - 5);
+    }
+
+    @Test
+    void the_limit_returns_within_a_few_round_trips_after_an_outage() {
+        var service = new SimulatedService(limit, 100, random -> 1);
+        service.run(60);
+        service.setFailing(1);
+        service.run(50);
+        assertThat(limit.permits()).isEqualTo(1);
+
+        service.setFailing(0);
+        service.run(12);
+
+        assertThat(limit.permits()).isGreaterThan(50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, 0.1, 0.2})
+    void failures_that_are_unrelated_to_load_leave_the_service_well_utilized(double share) {
+        var service = new SimulatedService(limit, 100, random -> 1);
+        service.setFailing(share);
+        service.run(100);
+
+        assertThat(service.run(400).use()).isGreaterThan(0.9);
+    }
+
+    @Test
+    void successes_in_an_underused_pool_do_not_raise_the_limit_that_failures_have_set() {
+        var service = new SimulatedService(limit, 100, random -> 1);
+        service.run(60);
+        int usual = limit.permits();
+        while (limit.permits() > 20) {
+            limit.record(AdaptiveLimit.FAILED, 1, limit.permits(), 1);
+        }
+
+        service.setClients(2);
+        service.run(5_000);
+
+        assertThat(limit.permits()).isBetween(20, usual * 3 / 4);
+    }
+
+    @Test
+    void the_limit_does_not_change_until_8_attempts_are_recorded() {
+        for (int i = 0; i < 7; i++) {
             limit.record(1_000, 1, 1, 5);
         }
         assertThat(limit.permits()).isEqualTo(1);
