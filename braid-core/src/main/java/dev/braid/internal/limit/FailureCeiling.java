@@ -44,6 +44,13 @@ final class FailureCeiling {
     /** The number of samples that {@link #unrelated} covers. */
     private static final int MAX_SAMPLES = 128;
 
+    // If the ceiling has fallen below this share since the last probe, the allowance may be too low, so the earlier samples count less.
+    private static final double FALLEN = 0.85;
+    private static final int SAMPLES_AFTER_FALL = 24;
+
+    /** If a probe finds more unrelated failures than expected, they have wrongly reduced the gain. It gets back this times the excess. */
+    private static final double REFUND = 3;
+
     private final int minLimit;
     private final int maxLimit;
 
@@ -60,7 +67,10 @@ final class FailureCeiling {
 
     /** The number of attempts until the current probe is complete, or 0 if there is no probe. */
     private int toProbe;
+
+    // The values at the start of the latest probe.
     private double ceilingAtProbe;
+    private double unrelatedAtProbe;
 
     FailureCeiling(int minLimit, int maxLimit) {
         this.minLimit = minLimit;
@@ -96,9 +106,7 @@ final class FailureCeiling {
         successesInARow = Math.min(SUCCESSES_BEFORE_PROBE, successesInARow + 1);
         double allowance = MARGIN * unrelated / Math.max(0.1, 1 - unrelated);
         if (toProbe == 0 && isProbeDue(allowance)) {
-            failuresSinceProbe = 0;
-            toProbe = PROBE_ATTEMPTS;
-            ceilingAtProbe = ceiling;
+            startProbe();
         }
         if (toProbe > 0) {
             ceiling = Math.min(ceilingAtProbe, ceiling + weight * allowance);
@@ -111,7 +119,8 @@ final class FailureCeiling {
         ceiling += weight * rebound;
         if (!isUnderused(held, limit)) {
             ceiling = Math.min(maxLimit, ceiling + weight * (gain + allowance));
-            gain = Math.min(1, gain / Math.pow(GAIN_DECAY, allowance + MOMENTUM * gain * gain) + GAIN_STEP);
+            double momentum = ceiling < maxLimit ? MOMENTUM * gain * gain : 0; // only permits that were added can cause failures
+            gain = Math.min(1, gain / Math.pow(GAIN_DECAY, allowance + momentum) + GAIN_STEP);
         }
     }
 
@@ -129,12 +138,25 @@ final class FailureCeiling {
                 && (successesInARow == SUCCESSES_BEFORE_PROBE || successesInARow * allowance >= 1);
     }
 
+    private void startProbe() {
+        if (ceiling < FALLEN * ceilingAtProbe) {
+            samples = Math.min(samples, SAMPLES_AFTER_FALL);
+        }
+        failuresSinceProbe = 0;
+        toProbe = PROBE_ATTEMPTS;
+        ceilingAtProbe = ceiling;
+        unrelatedAtProbe = unrelated;
+    }
+
     /**
      * Counts an attempt toward {@link #unrelated} if the concurrency is low. Only attempts that follow two successes count. That leaves the
      * share of independent failures unchanged, but excludes the runs of failures that an outage or a used-up quota causes.
      */
     private void sample(int failures, int weight, int held, double limit) {
         if (held <= Math.max(minLimit, weight) || (toProbe > 0 && held - weight <= cap(limit))) {
+            if (toProbe == 1) {
+                gain = Math.min(1, gain + REFUND * Math.max(0, unrelated - unrelatedAtProbe));
+            }
             toProbe = Math.max(0, toProbe - 1);
             if (successesInARow >= 2) {
                 samples = Math.min(MAX_SAMPLES, samples + 1);

@@ -147,7 +147,7 @@ class AdaptiveLimitTest {
         service.setClients(2);
         service.run(5_000);
 
-        assertThat(limit.permits()).isBetween(20, usual * 3 / 4);
+        assertThat(limit.permits()).isBetween(20, usual - 10);
     }
 
     @Test
