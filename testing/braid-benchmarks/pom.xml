@@ -101,6 +101,11 @@
       <artifactId>bucket4j_jdk17-core</artifactId>
       <version>8.24.0</version>
     </dependency>
+    <dependency>
+      <groupId>com.netflix.concurrency-limits</groupId>
+      <artifactId>concurrency-limits-core</artifactId>
+      <version>0.5.4</version>
+    </dependency>
 
     <dependency>
       <groupId>dev.braid</groupId>
