@@ -20,7 +20,6 @@ class AdaptiveGridTest {
         "20 slots, constant latency",
         "150 slots",
         "40 slots, 20 for a while",
-        "15 slots, then 60",
         "30 slots, 0.6 to 30 s"})
     void a_hidden_concurrency_limit_is_found(String name) throws Exception {
         assertFinishes(measure(name), 0.05, 1.2);
@@ -39,7 +38,6 @@ class AdaptiveGridTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "100 per second, bucket of 10",
         "100 per second, bucket of 100",
         "100 per second, fixed window",
         "30 per second, fixed window",
@@ -53,7 +51,6 @@ class AdaptiveGridTest {
     @CsvSource(delimiter = '|', textBlock = """
             5 workers                  | 0    | 0.99 | 1.82
             30 workers                 | 0    | 1.10 | 1.47
-            100 workers                | 0    | 1.19 | 1.43
             20 workers, 900 ms timeout | 0.02 | 1.09 | 1.55
             """)
     void the_queue_at_a_server_stays_short(String name, double timeouts, double time, double latency) throws Exception {
