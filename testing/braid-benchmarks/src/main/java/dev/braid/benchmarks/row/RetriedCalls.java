@@ -1,5 +1,6 @@
 package dev.braid.benchmarks.row;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.TaskCallable;
@@ -39,13 +40,16 @@ final class RetriedCalls {
         RetryPolicy<Object> failsafe = RetryPolicy.ofDefaults();
         Caller inTask = block -> FanOut.unlimited().call(block);
         Caller withDeadline = block -> FanOut.unlimited().withTimeout(DEADLINE).call(block);
+        Caller inContext = block -> Context.current().withTimeout(DEADLINE).call(block);
         return new Section(
                 "Retrying on the calling thread",
-                "The time of a call that succeeds at once, with `retry.call`. Only Braid checks for cancellation and interrupts.",
+                "The time of a call that succeeds at once, with `retry.call`. Only Braid checks for cancellation and interrupts. In a"
+                        + " context block with a deadline, that includes reading the clock.",
                 List.of(
                         row("plain", "outside any task", TaskCallable::call, retry, config, failsafe),
                         row("task", "in a task", inTask, retry, config, failsafe),
                         row("deadline", "in a task with a deadline", withDeadline, retry, config, failsafe),
+                        row("context", "in a context block with a deadline", inContext, retry, config, failsafe),
                         row("result", "outside any task, with a test of the result", TaskCallable::call, retry.onResult(BUSY),
                                 RetryConfig.custom().retryOnResult(BUSY).build(),
                                 RetryPolicy.builder().handleResultIf(BUSY::test).build())));
