@@ -85,7 +85,7 @@ abstract class RetryLoop {
         return evaluate(() -> rule.pauseNanos(attempt, previous, context().host().random()), attempt);
     }
 
-    /** Returns the rule's decision about {@code attempt}. If a user's function throws, all failures so far are suppressed in its exception. */
+    /** Returns the rule's decision about {@code attempt}. An exception from a user's function suppresses the failures so far. */
     <A> A evaluate(Supplier<A> decision, Outcome<@Nullable Object> attempt) {
         try {
             return decision.get();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * depends on the best {@link WaitExit} of the waits in it:
  * <ul>
  * <li>A part's own deadline will break it, so nothing needs to happen.
- * <li>The task timeouts of optional parts run again. Those of required parts stay paused, because they would fail the call.
+ * <li>The task timeouts of optional parts run again. A required part's timeout stays paused, because it would fail the call.
  * <li>A wait in a hedge, a nested call or a context of its own may be abandoned, as in a race with a cache. In case it is not, the new
  *     waiter's task timeout keeps running or, if it has none, the timeouts of the others run again.
  * <li>Otherwise, the wait throws.

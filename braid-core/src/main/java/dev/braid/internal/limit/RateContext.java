@@ -35,7 +35,8 @@ public final class RateContext extends ContextNode {
      * Runs the block of {@link dev.braid.Rate#call}. Only a block that may settle enters this context, because entering one has other
      * effects: it hides a policy's base context, and it ends {@code onCancel} actions with the block.
      */
-    public <R extends @Nullable Object, X extends Exception> R callBlock(TaskCallable<? extends R, X> block) throws X, InterruptedException {
+    public <R extends @Nullable Object, X extends Exception> R callBlock(TaskCallable<? extends R, X> block)
+            throws X, InterruptedException {
         if (hasEstimate) {
             return this.<R, X>call(block);
         }

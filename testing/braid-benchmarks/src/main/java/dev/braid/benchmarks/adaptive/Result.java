@@ -21,7 +21,7 @@ record Result(double failed, double rejections, double time, double latency) {
                 mean(results, Result::latency));
     }
 
-    /** Returns this result with its time and latency as ratios to those of {@code ideal}. */
+    /** Returns this result with its time and latency divided by the values in {@code ideal}. */
     Result relativeTo(Result ideal) {
         return new Result(failed, rejections, time / ideal.time, latency / ideal.latency);
     }

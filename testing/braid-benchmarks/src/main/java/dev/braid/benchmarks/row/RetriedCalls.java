@@ -15,13 +15,11 @@ import dev.failsafe.RetryPolicy;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Measures what retrying on the calling thread costs while every call succeeds. */
 final class RetriedCalls {
 
     private static final Duration DEADLINE = Duration.ofHours(1);
-    private static final Predicate<Object> BUSY = "busy"::equals;
 
     /** Where the calls are made. */
     private interface Caller {
@@ -50,9 +48,9 @@ final class RetriedCalls {
                         row("task", "in a task", inTask, retry, config, failsafe),
                         row("deadline", "in a task with a deadline", withDeadline, retry, config, failsafe),
                         row("context", "in a context block with a deadline", inContext, retry, config, failsafe),
-                        row("result", "outside any task, with a test of the result", TaskCallable::call, retry.onResult(BUSY),
-                                RetryConfig.custom().retryOnResult(BUSY).build(),
-                                RetryPolicy.builder().handleResultIf(BUSY::test).build())));
+                        row("result", "outside any task, with a test of the result", TaskCallable::call, retry.onResult("busy"::equals),
+                                RetryConfig.custom().retryOnResult("busy"::equals).build(),
+                                RetryPolicy.builder().handleResultIf("busy"::equals).build())));
     }
 
     private Row row(String id, String title, Caller caller, Retry retry, RetryConfig config, RetryPolicy<Object> policy) {
